@@ -107,6 +107,9 @@ static bool drain_read_stage(const struct drain *d, struct drain_stage *s)
 	if (d->requests.assigned.has_repetitions)
 		(void)err_set(&s->failure, CODE_NOT_READ,
 			      "the server gave several requests the same id");
+	else if (s->missing && stage_transience(&s->reader))
+		(void)err_set(&s->failure, CODE_NOT_READ, "%s",
+			      stage_transience(&s->reader));
 	else if (s->missing && stage_is_trimmed(&s->reader))
 		(void)err_set(
 			&s->failure, CODE_NOT_READ,

@@ -46,6 +46,16 @@ void path_survey_name_writer(struct path_survey *s, const char *service,
 	}
 }
 
+void path_survey_ignore_client(struct path_survey *s, const char *addresses)
+{
+	for (struct surveyed_place *p = s->at; p < s->at + s->len; p++)
+		for (size_t i = p->writers.len; p->has_no_lock && i-- > 0;)
+			if (word_list_has(addresses, p->writers.items[i])) {
+				free(p->writers.items[i]);
+				p->writers.items[i] = p->writers.items[--p->writers.len];
+			}
+}
+
 /* Kafka Streams keeps timestamps. Then the topic that kchaos writes comes first, and one that nobody reads last. */
 static bool topic_is_earlier(const struct surveyed_place *a,
 			     const struct surveyed_place *b)
@@ -118,6 +128,27 @@ static const char *survey_table_writer(const struct path_survey *s, int parent)
 	return s->at[parent].readers.len == 1 ? s->at[parent].readers.items[0] : NULL;
 }
 
+enum { UNPLACED = FROM_REQUEST - 1 };
+
+/* Without a lock: the only way on which ids can get to the table's writer, or UNPLACED. A reader may write the first topic, too. */
+static int survey_only_source(const struct path_survey *s, const struct surveyed_place *p,
+			      bool begins_in_kafka)
+{
+	int first = survey_first_topic(s), source = FROM_REQUEST;
+	const char *entry = first < 0 ? NULL : s->at[first].plan.by;
+	bool is_known = entry && p->plan.by;
+	size_t ways = !begins_in_kafka && is_known && strcmp(entry, p->plan.by) == 0;
+
+	if (!begins_in_kafka && !is_known)
+		return UNPLACED;
+	for (size_t i = 0; i < s->len; i++)
+		if (topic_may_feed(s, i, p)) {
+			ways++;
+			source = (int)i;
+		}
+	return ways == 1 ? source : UNPLACED;
+}
+
 struct arrangement {
 	const struct path_survey *survey;
 	struct workload_plan *out;
@@ -129,7 +160,7 @@ static void arrangement_add(struct arrangement *a, struct stage_plan plan, int p
 {
 	plan.skips = (int)a->out->n_arrives - 1 -
 		     (parent < 0 ? FROM_REQUEST : a->stage[parent]);
-	if (plan.kind != STAGE_TOPIC && !plan.by)
+	if (plan.kind != STAGE_TOPIC && !plan.by && !plan.is_unplaced)
 		plan.by = xstrdup_or_null(survey_table_writer(a->survey, parent));
 	*GROW(a->out->arrives, a->out->n_arrives) = plan;
 }
@@ -141,10 +172,19 @@ static void arrangement_add_after(struct arrangement *a, int parent)
 	const struct path_survey *s = a->survey;
 
 	for (size_t i = 0; i < s->len; i++) {
-		if (survey_parent(s, &s->at[i]) != parent)
+		int source = s->at[i].has_no_lock
+				     ? survey_only_source(s, &s->at[i],
+							  a->out->ask == OPERATION_RECORD)
+				     : survey_parent(s, &s->at[i]);
+		struct stage_plan plan;
+
+		if ((source == UNPLACED ? FROM_REQUEST : source) != parent)
 			continue;
+		plan = stage_plan_copy(&s->at[i].plan);
+		plan.is_unplaced = source == UNPLACED;
+		plan.is_unsure |= plan.is_unplaced;
 		a->stage[i] = (int)a->out->n_arrives;
-		arrangement_add(a, stage_plan_copy(&s->at[i].plan), parent);
+		arrangement_add(a, plan, parent);
 		arrangement_add_after(a, (int)i);
 		if (s->at[i].plan.role == STAGE_PASSES_ON &&
 		    a->stage[i] + 1 == (int)a->out->n_arrives)

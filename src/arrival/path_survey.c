@@ -50,7 +50,8 @@ static bool survey_is_settled(const struct places *all, const struct watched *w)
 				? watched_topic(w, all->at[i]->plan.target)
 				: NULL;
 
-		if (s.found < s.ids && place_count_ids(all->at[i]))
+		if (s.found < s.ids && place_count_ids(all->at[i]) &&
+		    !all->at[i]->reader.is_transient)
 			return false;
 		has_topic |= s.found && t && t->n_readers;
 	}
@@ -90,6 +91,26 @@ static void place_warn(const struct place *p, const char *what, const char *why)
 	free(name);
 }
 
+static void survey_hold_table(struct surveyed_place *taken, const struct place *p)
+{
+	struct text_list lines = {0};
+	int64_t until_ns = stage_hold_table(&p->reader, &lines);
+
+	taken->has_no_lock = text_list_has(&lines, NO_LOCK_MARK);
+	for (size_t i = 0; i < lines.len; i++)
+		if (strcmp(lines.items[i], NO_LOCK_MARK) != 0)
+			text_list_add(&taken->writers, lines.items[i]);
+	text_list_release(&lines);
+	if (taken->has_no_lock)
+		return;
+	taken->held_until_ns = until_ns;
+	if (until_ns == NEVER) {
+		place_warn(p, "may be out of order", "it could not be locked");
+		taken->plan.is_unsure = true;
+	}
+	stage_pause(p->reader.context, 2 * HOLD_ERROR_NS);
+}
+
 /* A table is among the places because it had an id. */
 static void path_survey_take(struct path_survey *s, const struct place *p,
 			     const struct sent_requests *sent, size_t room)
@@ -97,9 +118,12 @@ static void path_survey_take(struct path_survey *s, const struct place *p,
 	struct sample found = place_sample(p, sent);
 	bool is_table = p->plan.kind == STAGE_TABLE;
 	bool is_emptied = !place_count_ids(p);
-	struct surveyed_place taken = {.sum_ms = found.sum_ms};
+	struct surveyed_place taken = {.sum_ms = found.sum_ms, .held_until_ns = NEVER};
 	const char *why_not = s->len == room ? "the path is too long" : NULL;
 
+	/* The account of the run names it. */
+	if (p->reader.is_transient)
+		return;
 	if (p->failure.code)
 		why_not = p->failure.msg;
 	else if (is_emptied && !is_table)
@@ -114,14 +138,9 @@ static void path_survey_take(struct path_survey *s, const struct place *p,
 	taken.plan.times = is_emptied ? 1 : (int)found.least_times;
 	stage_set_role(&taken.plan, is_emptied ? STAGE_PASSES_ON : STAGE_KEEPS, p, sent);
 	taken.plan.is_unsure = found.least_times < found.most_times;
-	taken.held_until_ns = is_table ? stage_hold_table(&p->reader, &taken.writers)
-				       : NEVER;
-	if (is_table && taken.held_until_ns == NEVER) {
-		place_warn(p, "may be out of order", "it could not be locked");
-		taken.plan.is_unsure = true;
-	}
+	if (is_table)
+		survey_hold_table(&taken, p);
 	s->at[s->len++] = taken;
-	stage_pause(p->reader.context, is_table ? 2 * HOLD_ERROR_NS : 0);
 }
 
 void path_survey_find(struct path_survey *s, const struct stage_context *c,

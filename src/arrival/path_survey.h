@@ -20,6 +20,8 @@ struct surveyed_place {
 	int64_t held_until_ns;
 	bool delays_responses;
 	unsigned delayed_topics;
+	/* Its store has no lock, so `writers` are all who are connected. */
+	bool has_no_lock;
 	/* the addresses of those who waited */
 	struct text_list writers;
 };
@@ -41,6 +43,8 @@ void path_survey_name_clients(struct path_survey *s, const struct live_traffic *
 /* For the tables for which only these addresses, with spaces between them, have waited. */
 void path_survey_name_writer(struct path_survey *s, const char *service,
 			     const char *addresses);
+/* These addresses are of a console or monitor. */
+void path_survey_ignore_client(struct path_survey *s, const char *addresses);
 /* Puts the places before the stages that the workload has. */
 void path_survey_arrange(const struct path_survey *s, struct workload_plan *w);
 

@@ -12,7 +12,7 @@
 #include "model/run/client_habits.h"
 
 #define FIND_SERVICE_NS (5 * NS_PER_S)
-#define HOLD_LIMIT_NS   (10 * NS_PER_S)
+#define HOLD_LIMIT_NS   (30 * NS_PER_S)
 #define GLANCE_NS       (20 * NS_PER_MS)
 
 /* Limits a row, and the part of a response or output that is searched for assigned ids. */
@@ -222,10 +222,19 @@ static void stage_end_row(struct stage_reader *r)
 	if (!r->plan->target && str_starts(line, TABLE_MARK)) {
 		free(r->table);
 		r->table = xstrdup(line + strlen(TABLE_MARK));
+	} else if (str_starts(line, TRANSIENT_MARK)) {
+		r->is_transient |= r->line.len > strlen(TRANSIENT_MARK);
 	} else {
 		stage_search_row(r, line, r->line.len);
 	}
 	strbuf_clear(&r->line);
+}
+
+const char *stage_transience(const struct stage_reader *r)
+{
+	return r->is_transient && !r->plan->is_role_given
+		       ? "its entries expire or are removed, so a missing one proves no loss"
+		       : NULL;
 }
 
 static void stage_on_rows(void *arg, const char *bytes, size_t n)
@@ -273,6 +282,7 @@ static int stage_call_table(const struct stage_reader *r, const char *function,
 	int rc;
 
 	command.argv = argv;
+	command.gets_container_command = true;
 	rc = stage_run_in_service(r, &command, out_code, errors, e);
 	free(filter.keys);
 	free(script);
@@ -302,10 +312,10 @@ static int64_t stage_ask_table(const struct stage_reader *r, const char *functio
 				 STRBUF_INIT};
 	struct strbuf errors = STRBUF_INIT;
 	int code = 0,
-	    rc = stage_call_table(
-		    r, function,
-		    (struct streamed_command){NULL, HOLD_LIMIT_NS, stage_on_answer, &a},
-		    &code, &errors, &(struct err){0});
+	    rc = stage_call_table(r, function,
+				  (struct streamed_command){NULL, HOLD_LIMIT_NS,
+							    stage_on_answer, &a, false},
+				  &code, &errors, &(struct err){0});
 	char *text = strbuf_detach(&a.text), *rest = text;
 
 	for (const char *line; (line = strsep(&rest, "\n"));)
@@ -415,10 +425,11 @@ static int stage_run_command(struct stage_reader *r, int64_t timeout_ns, int *ou
 	const char *const argv[] = {"/bin/sh", "-c", r->plan->target, NULL};
 
 	if (r->plan->kind == STAGE_TABLE)
-		return stage_call_table(
-			r, r->plan->target ? "rows" : "all",
-			(struct streamed_command){NULL, timeout_ns, stage_on_rows, r},
-			out_code, errors, e);
+		return stage_call_table(r, r->plan->target ? "rows" : "all",
+					(struct streamed_command){NULL, timeout_ns,
+								  stage_on_rows, r,
+								  false},
+					out_code, errors, e);
 	if (!r->plan->service)
 		return host_run(&(struct host_job){.script = r->plan->target,
 						   .timeout_ns = timeout_ns,
@@ -428,7 +439,7 @@ static int stage_run_command(struct stage_reader *r, int64_t timeout_ns, int *ou
 						   .arg = r},
 				out_code, errors, e);
 	return stage_run_in_service(
-		r, &(struct streamed_command){argv, timeout_ns, stage_on_bytes, r},
+		r, &(struct streamed_command){argv, timeout_ns, stage_on_bytes, r, false},
 		out_code, errors, e);
 }
 

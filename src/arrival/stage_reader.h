@@ -43,6 +43,8 @@ struct stage_reader {
 	struct id_position *positions;
 	/* of a table, by sequence number: see row_marks_failure() */
 	bool *is_marked_failed;
+	/* of a table: a reading has shown that its rows vanish by design */
+	bool is_transient;
 	/* Records or rows with the same bytes as the one before them with that id. */
 	uint64_t identical_copies;
 	/* of a topic: records with an id for which header_marks_dead_letter() holds */
@@ -75,6 +77,8 @@ void stage_reader_release(struct stage_reader *r);
 /* Brings the counts up to date. After a failure, a URL or a command has none. */
 int stage_read(struct stage_reader *r, int64_t timeout_ns, struct err *e);
 
+/* Why the ids that it lacks are not proven to be lost; NULL: they are. */
+const char *stage_transience(const struct stage_reader *r);
 /* Were records of its topic deleted before they were read? */
 bool stage_is_trimmed(const struct stage_reader *r);
 /* The number of offsets that were read of its topic, with or without a record. */

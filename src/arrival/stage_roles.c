@@ -66,7 +66,7 @@ static enum stage_role stage_observed_role(const struct workload_plan *w, size_t
 	bool is_last = stage_is_last(w, stage);
 	size_t passed = 0, held = 0;
 
-	if (own->failure.code)
+	if (own->failure.code || own->reader.is_transient)
 		return STAGE_UNDECIDED;
 	if (!stage_may_be_outbox(w, stage) || (is_last && !place_count_ids(own)))
 		return place_count_ids(own) ? STAGE_KEEPS : STAGE_UNDECIDED;
@@ -91,7 +91,8 @@ static bool stages_try_roles(struct workload_plan *w, struct places *seen)
 		stage_set_role(&w->arrives[i], stage_observed_role(w, i, seen),
 			       seen[i].at[0], seen->requests);
 		is_settled &= w->arrives[i].role || !stage_may_be_outbox(w, i) ||
-			      seen[i].at[0]->failure.code;
+			      seen[i].at[0]->failure.code ||
+			      seen[i].at[0]->reader.is_transient;
 	}
 	return is_settled;
 }

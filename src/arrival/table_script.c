@@ -128,18 +128,21 @@ static const char table_script_start[] =
 	"[ -n \"$part\" ] || most=$((64 << 20))\n"
 	"[ $1 = all ] || is_named=true\n"
 	"fail() { echo \"$1\" >&2; exit 1; }\n"
-	"{ command -v psql || command -v mariadb || command -v mysql; } >/dev/null ||\n"
-	" fail 'kchaos searches only PostgreSQL, MySQL and MariaDB'\n"
 	"{ login || login_as_user; } 2>/dev/null || fail 'the server does not run, or refuses the credentials in its environment'\n"
 	"$1 \"$2\" \"$3\"";
 
 char *table_script(void)
 {
-	return xasprintf(
-		"%sheld=0.%03d\nif command -v psql >/dev/null; then\n%s%s%selse\n%s%s%sfi\n%s",
+	char *others = store_script();
+	char *script = xasprintf(
+		"%sheld=0.%03d\nif command -v psql >/dev/null; then\n%s%s%s"
+		"elif { command -v mariadb || command -v mysql; } >/dev/null; then\n%s%s%selse\n%sfi\n%s",
 		database_head, (int)(TABLE_HOLD_NS / NS_PER_MS), postgres_login,
 		postgres_search, postgres_tables, mysql_login, mysql_search, mysql_tables,
-		table_script_start);
+		others, table_script_start);
+
+	free(others);
+	return script;
 }
 
 /* ---- what the server searches for ---- */

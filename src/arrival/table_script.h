@@ -7,18 +7,25 @@
  *   hold    keeps the table's writers waiting for TABLE_HOLD_NS, then prints an empty line and their addresses
  *   writes  prints database, name and a value that changes with each write, with tabs, of each table that was written to
  * It changes nothing.
+ *
+ * A collection of MongoDB and a family of keys of Redis are tables, too. They have no lock that ends with its client, so `hold`
+ * prints NO_LOCK_MARK and the addresses of all clients. If rows vanish by design, a word says why: expires, evicts, capped or
+ * removes. `rows` prints it after TRANSIENT_MARK, and `writes` as a fourth column.
  */
 #ifndef ARRIVAL_TABLE_SCRIPT_H
 #define ARRIVAL_TABLE_SCRIPT_H
 
 #include "model/plan/assigned_ids.h"
 
-/* No row begins with it, because both clients double a backslash. */
-#define TABLE_MARK    "\\T"
-#define TABLE_HOLD_NS (700 * NS_PER_MS)
+/* No row begins with one, because both clients double a backslash. */
+#define TABLE_MARK     "\\T"
+#define TRANSIENT_MARK "\\E"
+#define NO_LOCK_MARK   "\\U"
+#define TABLE_HOLD_NS  (700 * NS_PER_MS)
 
 /* Caller frees. */
 char *table_script(void);
+char *store_script(void);
 
 struct table_filter {
 	/* "text", "uuid" or "number"; "": there are no keys */

@@ -242,6 +242,8 @@ struct streamed_command {
 	int64_t timeout_ns;
 	void (*on_stdout)(void *arg, const char *bytes, size_t n);
 	void *arg;
+	/* In KCHAOS_COMMAND, a word on each line. It may have a password, and Docker's events would show an argument. */
+	bool gets_container_command;
 };
 int cluster_exec_streamed(struct cluster *c, const struct node *node,
 			  const struct streamed_command *command, int *out_exit_code,

@@ -124,6 +124,23 @@ int docker_exec(struct cluster *c, const struct node *n, const char *const *argv
 	return docker_put(c, n, en, "run a command in", rc, e);
 }
 
+/* If the container cannot be inspected, the command goes without. */
+static void exec_add_container_command(struct exec_command *k, struct engine *en,
+				       const struct node *n)
+{
+	struct strbuf text = STRBUF_INIT;
+	struct container_state s;
+
+	if (container_inspect(en, n->container, &s, &(struct err){0}) != ENGINE_DONE)
+		return;
+	strbuf_addstr(&text, "KCHAOS_COMMAND=");
+	text_list_copy(&s.entrypoint, &s.cmd);
+	for (size_t i = 0; i < s.entrypoint.len; i++)
+		strbuf_addf(&text, "%s\n", s.entrypoint.items[i]);
+	text_list_take(&k->spec.env, strbuf_detach(&text));
+	container_state_release(&s);
+}
+
 int docker_exec_streamed(struct cluster *c, const struct node *n,
 			 const struct streamed_command *command, int *out_exit_code,
 			 struct strbuf *errors, struct err *e)
@@ -133,8 +150,12 @@ int docker_exec_streamed(struct cluster *c, const struct node *n,
 		.argv = command->argv,
 		.timeout_s = (command->timeout_ns + NS_PER_S - 1) / NS_PER_S,
 		.spec = {.on_stdout = command->on_stdout, .arg = command->arg}};
-	int rc = en ? exec_command_run(&k, en, n, e) : -1;
+	int rc;
 
+	if (en && command->gets_container_command)
+		exec_add_container_command(&k, en, n);
+	rc = en ? exec_command_run(&k, en, n, e) : -1;
+	text_list_release(&k.spec.env);
 	if (rc == 0) {
 		/* Docker says on the standard output why it cannot start a program. */
 		const struct strbuf *said = str_starts(strbuf_text(&k.result.out),

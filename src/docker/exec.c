@@ -61,6 +61,8 @@ static enum engine_result exec_create(struct engine *en, const char *id,
 	js_put_true(o, "AttachStdout", true);
 	js_put_true(o, "AttachStderr", true);
 	js_put_texts(o, "Cmd", &spec->cmd);
+	if (spec->env.len)
+		js_put_texts(o, "Env", &spec->env);
 	js_put_text(o, "User", spec->user);
 	result = call_json(en, &c, NO_CONTAINER, &reply, e);
 	if (result == ENGINE_DONE)

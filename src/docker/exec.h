@@ -13,8 +13,9 @@
 
 struct exec_spec {
 	struct text_list cmd;
-	const char *called; /* in errors; NULL: cmd's first word */
-	const char *user;   /* NULL: the container's */
+	struct text_list env; /* NAME=VALUE, besides the container's */
+	const char *called;   /* in errors; NULL: cmd's first word */
+	const char *user;     /* NULL: the container's */
 	bool mixes;         /* both outputs in the order they came, in exec_result.out */
 	int64_t timeout_ms; /* 0: the engine's */
 	size_t max_output; /* bytes kept of out and err each; 0: 1 MiB. More is a failure */

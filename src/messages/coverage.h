@@ -44,6 +44,16 @@
 	  "запросы за неразборчивой записью ({0})") \
 	X(UNCHECKED_WHOSE, "several read {0}, and it is not known whose results were found", \
 	  "у топика {0} несколько читателей, и неизвестно, чьи результаты найдены") \
+	X(UNCHECKED_BYPASSED, "it is not known whether the ids that were found came through topic {0}", \
+	  "неизвестно, прошли ли найденные идентификаторы через топик {0}") \
+	X(UNCHECKED_EXPIRES, "they have a TTL, so a missing one proves no loss", \
+	  "у них есть TTL, поэтому отсутствие не доказывает потерю") \
+	X(UNCHECKED_EVICTS, "the server has an eviction policy, so a missing one proves no loss", \
+	  "на сервере включено вытеснение, поэтому отсутствие не доказывает потерю") \
+	X(UNCHECKED_CAPPED, "the collection is capped, so a missing one proves no loss", \
+	  "размер коллекции ограничен, поэтому отсутствие не доказывает потерю") \
+	X(UNCHECKED_REMOVES, "entries of this server are deleted, popped or trimmed, so a missing one proves no loss", \
+	  "записи на этом сервере удаляются, извлекаются или обрезаются, поэтому отсутствие не доказывает потерю") \
 	X(UNCHECKED_NO_RESULTS, "its results were not found", \
 	  "результаты не найдены") \
 	X(UNCHECKED_NO_IDS, "no ids are followed through topic {0}", \
@@ -64,6 +74,10 @@
 	  "во внешнем кластере kchaos проверяет только свои записи") \
 	X(INCLUDE_GROUP, "give the stage with its results a `group` in the scenario", \
 	  "укажите в сценарии `group` для этапа с результатами") \
+	X(INCLUDE_ORDER, "list that topic in `arrives`, and after it the stage with the results", \
+	  "укажите в `arrives` этот топик, а после него этап с результатами") \
+	X(INCLUDE_KEEPS, "if they outlast the run, add the table to `arrives` with `role: keeps`", \
+	  "если они хранятся дольше прогона, добавьте таблицу в `arrives` с `role: keeps`") \
 	X(INCLUDE_RESULTS, "name their place with --arrives", \
 	  "укажите их место через --arrives") \
 	X(INCLUDE_STAGE, "add a command or URL that lists the ids to `arrives` in the scenario", \

@@ -16,5 +16,8 @@ int running_sent_requests(struct running_scenario *r, size_t workload,
 /* Before the first fault; and at the end, to record the tables that were written to since then. */
 int running_list_writes(struct running_scenario *r, struct err *e);
 int running_note_writes(struct running_scenario *r, struct err *e);
+/* Of the databases that this phase may restart; NULL: of all. */
+int running_save_writes(struct running_scenario *r, const struct phase_plan *before,
+			struct err *e);
 
 #endif

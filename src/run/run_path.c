@@ -13,6 +13,8 @@ struct path_search {
 	struct workload_plan *plan;
 	struct sent_requests sent;
 	struct path_survey survey;
+	/* False after a fault: a table that it has emptied looks like an outbox. */
+	bool decides_roles;
 };
 
 static void path_check_thread(void *arg)
@@ -47,6 +49,20 @@ static int path_search_call(struct path_search *s, struct running_scenario *r,
 	return rc;
 }
 
+static void path_search_ignore_tools(struct path_search *s, struct running_scenario *r)
+{
+	for (size_t i = 0; s->plan->databases.len && i < r->topology->n_aux_services;
+	     i++) {
+		const struct node *n = &r->topology->aux_services[i];
+		struct strbuf addresses = STRBUF_INIT;
+
+		if (!n->left_out && plan_ignores(r->plan, n->name) &&
+		    cluster_addresses(r->cluster, n, &addresses, &(struct err){0}) == 0)
+			path_survey_ignore_client(&s->survey, strbuf_text(&addresses));
+		strbuf_release(&addresses);
+	}
+}
+
 /* Only clients of Kafka count, so that a pool or proxy is not taken for the writer of a table. */
 static void path_search_name_writers(struct path_search *s, struct running_scenario *r)
 {
@@ -78,7 +94,10 @@ static int path_search_find(struct path_search *s, struct running_scenario *r,
 	traffic = running_copy_traffic(r);
 	path_survey_name_clients(&s->survey, &traffic, r->view.watched);
 	live_traffic_release(&traffic);
+	path_search_ignore_tools(s, r);
 	path_search_name_writers(s, r);
+	for (size_t i = 0; !s->decides_roles && i < s->survey.len; i++)
+		s->survey.at[i].plan.role = STAGE_UNDECIDED;
 	path_survey_arrange(&s->survey, s->plan);
 	if (!path_first_topic(s->plan))
 		log_warning(
@@ -87,15 +106,24 @@ static int path_search_find(struct path_search *s, struct running_scenario *r,
 	return 0;
 }
 
-static int path_search_run(struct running_scenario *r, size_t workload, struct err *e)
+static bool plan_finds_paths_after(const struct plan *p, int phase)
+{
+	return phase >= 0 && phase == plan_start_phase(p) && plan_has_ids(p);
+}
+
+static int path_search_run(struct running_scenario *r, size_t workload, int phase,
+			   struct err *e)
 {
 	struct path_search s = {.context = running_stage_context(r, &r->cancel),
 				.workload = workload,
+				.decides_roles = plan_decides_roles_after(r->plan, phase),
 				.plan = &r->plan->workloads[workload]};
-	int rc = s.plan->n_arrives ? path_search_call(&s, r, path_check_thread, e) : 0;
+	int rc = s.plan->n_arrives && s.decides_roles
+			 ? path_search_call(&s, r, path_check_thread, e)
+			 : 0;
 	char *text;
 
-	if (rc == 0 && s.plan->finds_path)
+	if (rc == 0 && s.plan->finds_path && plan_finds_paths_after(r->plan, phase))
 		rc = path_search_find(&s, r, e);
 	path_survey_release(&s.survey);
 	text = path_text(s.plan);
@@ -105,24 +133,19 @@ static int path_search_run(struct running_scenario *r, size_t workload, struct e
 	return rc;
 }
 
-/* A scenario that does not wait for its application is held up only for tables, whose role is open. */
-static bool plan_surveys_after(const struct plan *p, int phase)
-{
-	if (plan_start_phase(p) >= 0)
-		return phase == plan_start_phase(p) && plan_has_ids(p);
-	if (!plan_has_table_in(p, NULL))
-		return false;
-	return plan_acts_after(p, -1)
-		       ? plan_acts_after(p, phase) && !plan_acts_after(p, phase + 1)
-		       : phase == 0;
-}
-
 int running_find_paths(struct running_scenario *r, int phase, struct err *e)
 {
-	if (r->is_overloaded || !plan_surveys_after(r->plan, phase))
+	const struct plan *p = r->plan;
+
+	if (r->is_overloaded)
 		return 0;
-	for (size_t i = 0; i < r->plan->n_workloads; i++)
-		if (path_search_run(r, i, e) < 0)
+	if (phase + 1 < (int)p->n_phases &&
+	    running_save_writes(r, &p->phases[phase + 1], e) < 0)
+		return -1;
+	if (!plan_decides_roles_after(p, phase) && !plan_finds_paths_after(p, phase))
+		return 0;
+	for (size_t i = 0; i < p->n_workloads; i++)
+		if (path_search_run(r, i, phase, e) < 0)
 			return -1;
 	return running_list_writes(r, e) < 0 ? -1 : running_write_header(r, e);
 }

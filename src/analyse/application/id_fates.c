@@ -254,7 +254,9 @@ static void lookup_dual_write(struct id_lookup *t, const struct scheduled_record
 	for (size_t i = t->plan->n_arrives; i-- > 0;) {
 		bool is_first = stage_source(t->plan, i) == FROM_REQUEST;
 
-		if (!a->stages[i].is_observed)
+		/* If a reader writes it, what it lacks is no dual write. */
+		if (!a->stages[i].is_observed ||
+		    (t->plan->arrives[i].is_unplaced && !t->counts[r->seq][i]))
 			continue;
 		n += is_first;
 		is_published |= t->counts[r->seq][i] &&

@@ -107,6 +107,16 @@ static int stage_next_fault(const struct id_lookup *t, const struct scheduled_re
 	return -1;
 }
 
+/* One that its ids may have passed, or NULL. */
+static const char *stage_topic_before(const struct workload_plan *w, size_t stage)
+{
+	int source = stage_source(w, stage);
+
+	if (source != FROM_REQUEST)
+		return w->arrives[source].target;
+	return w->arrives[stage].is_unplaced ? path_first_topic(w) : NULL;
+}
+
 /* Behind a topic, errors of the reader's work come first, then its end. Of other faults, an earlier one counts however
  * long ago it ended, because an application may never recover. */
 static struct blame request_find_fault(const struct id_lookup *t,
@@ -115,14 +125,13 @@ static struct blame request_find_fault(const struct id_lookup *t,
 {
 	struct span under_way = {r->sent_ns,
 				 r->done_ns == NEVER ? r->sent_ns : r->done_ns};
-	int source = stage_source(t->plan, stage);
+	const char *topic = stage_topic_before(t->plan, stage);
 
 	if (kind == DAMAGE_LOST && request_was_wiped(t, r, stage) &&
 	    stage_next_fault(t, r, stage) >= 0)
 		return (struct blame){stage_next_fault(t, r, stage), false};
-	if (source != FROM_REQUEST) {
-		struct stage_source reader = {t->plan->arrives[source].target,
-					      ns_max(t->plan->every_ns, 1)};
+	if (topic) {
+		struct stage_source reader = {topic, ns_max(t->plan->every_ns, 1)};
 		int end = fault_behind(t->f,
 				       (struct symptom){.onset = under_way,
 							.reach = action_reaches_reader,

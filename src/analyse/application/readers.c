@@ -73,7 +73,17 @@ static bool reader_has_work_in(const struct findings *f,
 	       (r->seen ? reader_count_writers(f, r, topic).others > 0 : w->records > 0);
 }
 
-/* A path without a topic ends with the results of a reader of any topic. */
+/* The service that takes the requests may have put the ids there itself. */
+static bool stage_may_bypass_kafka(const struct workload_plan *w, size_t stage)
+{
+	const struct stage_plan *s = &w->arrives[stage];
+
+	return s->is_unplaced ||
+	       (stage_source(w, stage) == FROM_REQUEST && w->ask != OPERATION_RECORD &&
+		!s->group && (!s->by || w->finds_path));
+}
+
+/* A path without a topic may end with the results of a reader of any topic. */
 static bool reader_may_feed(const struct findings *f, const struct application_reader *r,
 			    const struct workload_plan *w, size_t stage)
 {
@@ -81,8 +91,9 @@ static bool reader_may_feed(const struct findings *f, const struct application_r
 	int source = stage_source(w, stage);
 	struct topic_writers writers = {0};
 
-	if (source == FROM_REQUEST ? path_first_topic(w) || s->kind == STAGE_TABLE
-				   : !text_list_has(r->topics, w->arrives[source].target))
+	if (source == FROM_REQUEST
+		    ? !s->is_unplaced && (path_first_topic(w) || s->kind == STAGE_TABLE)
+		    : !text_list_has(r->topics, w->arrives[source].target))
 		return false;
 	if (s->group)
 		return r->group && strcmp(r->group, s->group) == 0;
@@ -121,6 +132,10 @@ static enum truth reader_follow(const struct findings *f,
 		    (source != FROM_REQUEST &&
 		     strcmp(w->arrives[source].target, topic) != 0))
 			continue;
+		if (stage_may_bypass_kafka(w, i)) {
+			r->may_be_bypassed = true;
+			continue;
+		}
 		for (size_t k = 0; k < all->len; k++)
 			n += reader_may_feed(f, &all->at[k], w, i);
 		r->has_store |= n == 1 && stage_may_have_failed(f, &w->arrives[i]);
@@ -136,7 +151,7 @@ static void reader_judge(const struct findings *f, const struct application_read
 		const char *topic = r->topics->items[i];
 		bool is_followed = !reader_has_work_in(f, r, topic);
 
-		r->is_confused = false;
+		r->is_confused = r->may_be_bypassed = false;
 		for (size_t k = 0; k < f->n_arrivals && !is_followed; k++) {
 			enum truth has = reader_follow(f, all, r, &f->arrivals[k], topic);
 

@@ -24,6 +24,8 @@ struct application_reader {
 	const char *unfollowed;
 	/* A stage behind that topic may have its results, or those of another reader. */
 	bool is_confused;
+	/* A stage may have its results, or have got the ids without Kafka. */
+	bool may_be_bypassed;
 };
 
 struct application_readers {

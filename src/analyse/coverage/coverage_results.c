@@ -39,6 +39,10 @@ static void cover_reader(const struct findings *f, const struct application_read
 		coverage_leave_out(x,
 				   MESSAGE(UNCHECKED_WHOSE, message_text(r->unfollowed)),
 				   MESSAGE_PLAIN(INCLUDE_GROUP));
+	else if (r->may_be_bypassed)
+		coverage_leave_out(
+			x, MESSAGE(UNCHECKED_BYPASSED, message_text(r->unfollowed)),
+			MESSAGE_PLAIN(INCLUDE_ORDER));
 	else if (has_ids)
 		coverage_leave_out(x, MESSAGE_PLAIN(UNCHECKED_NO_RESULTS),
 				   coverage_how_to_add(f, NULL));
@@ -104,6 +108,20 @@ static bool plan_reads_store(const struct plan *p, const char *service,
 	return does;
 }
 
+static struct message table_why_unchecked(const struct fact *table)
+{
+	const char *why = fact_value(table, "why");
+
+	if (fact_id(table) == FACT_TABLE_WRITTEN)
+		return MESSAGE_PLAIN(UNCHECKED_OFF_PATH);
+	if (strcmp(why, "expires") == 0)
+		return MESSAGE_PLAIN(UNCHECKED_EXPIRES);
+	if (strcmp(why, "evicts") == 0)
+		return MESSAGE_PLAIN(UNCHECKED_EVICTS);
+	return strcmp(why, "capped") == 0 ? MESSAGE_PLAIN(UNCHECKED_CAPPED)
+					  : MESSAGE_PLAIN(UNCHECKED_REMOVES);
+}
+
 /* Returns whether the run has recorded which of its tables were written to. */
 static bool cover_tables(const struct findings *f, const char *service,
 			 struct coverage *c)
@@ -113,18 +131,20 @@ static bool cover_tables(const struct findings *f, const char *service,
 	for (size_t i = 0; i < f->run->timeline.len; i++) {
 		const struct fact *fact = &f->run->timeline.at[i].fact;
 		const char *table = fact_value(fact, "table");
+		bool is_transient = fact_id(fact) == FACT_TABLE_TRANSIENT;
 
 		if (strcmp(fact_value(fact, "service"), service) != 0)
 			continue;
 		is_listed |= fact_id(fact) == FACT_TABLES_LISTED;
-		if (fact_id(fact) == FACT_TABLE_WRITTEN &&
+		if ((is_transient || fact_id(fact) == FACT_TABLE_WRITTEN) &&
 		    !plan_reads_store(&f->run->header.plan, service, fact))
 			coverage_leave_out(
 				coverage_add(c, COVERED_STORE, table,
 					     MESSAGE(COVERED_ROWS, message_text(table),
 						     message_number(1))),
-				MESSAGE_PLAIN(UNCHECKED_OFF_PATH),
-				coverage_how_to_add(f, service));
+				table_why_unchecked(fact),
+				is_transient ? MESSAGE_PLAIN(INCLUDE_KEEPS)
+					     : coverage_how_to_add(f, service));
 	}
 	return is_listed;
 }

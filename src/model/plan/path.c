@@ -2,6 +2,8 @@
 
 #include "base/mem.h"
 #include "base/utf8.h"
+#include "model/plan/action.h"
+#include "model/plan/program.h"
 
 enum { PLACE_CHARS = 80 };
 
@@ -133,7 +135,8 @@ static void path_add_role(struct strbuf *out, const struct stage_plan *s)
 	if (s->role == STAGE_PASSES_ON)
 		strbuf_addstr(out, " (passes on)");
 	else if (s->role == STAGE_KEEPS && s->kind != STAGE_TOPIC)
-		strbuf_addstr(out, " (keeps)");
+		strbuf_addstr(out,
+			      s->is_unplaced ? " (keeps, order unknown)" : " (keeps)");
 }
 
 char *path_text(const struct workload_plan *w)
@@ -186,4 +189,47 @@ void stage_plan_release(struct stage_plan *s)
 	free(s->by);
 	free(s->group);
 	free(s->name);
+}
+
+/* Before the application has started, a command is taken for its set-up. */
+static bool phase_only_prepares(const struct phase_plan *ph)
+{
+	for (size_t i = 0; i < ph->n_actions; i++)
+		if (!(action_traits(ph->actions[i].kind) &
+		      (ACTION_IS_HARMLESS | ACTION_WAITS | ACTION_STARTS |
+		       ACTION_STARTS_CLIENTS | ACTION_RUNS_COMMAND)))
+			return false;
+	return true;
+}
+
+/* A scenario that does not wait for its application before the first fault is held up only for tables, whose role is open. */
+bool plan_decides_roles_after(const struct plan *p, int phase)
+{
+	int start = plan_start_phase(p);
+
+	for (int i = 0; i <= start; i++)
+		if (!phase_only_prepares(&p->phases[i]))
+			return phase == i - 1 && plan_has_table_in(p, NULL);
+	if (start >= 0)
+		return phase == start && plan_has_ids(p);
+	if (!plan_has_table_in(p, NULL))
+		return false;
+	return plan_acts_after(p, -1)
+		       ? plan_acts_after(p, phase) && !plan_acts_after(p, phase + 1)
+		       : phase == 0;
+}
+
+bool phase_may_restart(const struct phase_plan *ph, const char *service)
+{
+	for (size_t i = 0; i < ph->n_actions; i++) {
+		const struct action_plan *a = &ph->actions[i];
+
+		if (a->n_inner ||
+		    action_traits(a->kind) &
+			    (ACTION_FAILS_DATABASE | ACTION_RUNS_COMMAND |
+			     ACTION_KILLS_DAEMON) ||
+		    strstr(params_text(&a->params, "target", ""), service))
+			return true;
+	}
+	return false;
 }

@@ -49,4 +49,10 @@ char *path_text(const struct workload_plan *w);
 struct stage_plan stage_plan_copy(const struct stage_plan *s);
 void stage_plan_release(struct stage_plan *s);
 
+/* Are roles decided at the end of this phase? -1 stands for the warm-up. */
+bool plan_decides_roles_after(const struct plan *p, int phase);
+
+/* May it end the service, whose statistics then begin anew? */
+bool phase_may_restart(const struct phase_plan *ph, const char *service);
+
 #endif

@@ -2,6 +2,8 @@
 # databases.sh [postgres|mariadb]... : makes sure that there are the images kchaos/test-postgres:1 and
 # kchaos/test-mariadb:1, from this system's packages. They stand in for the official ones: same variables, ports and
 # tools, and /docker-entrypoint-initdb.d/*.sql.
+# redis:1, mongo:4 (with the shell mongo) and mongo:8 (with mongosh) become kchaos/test/NAME, which `check` knows by that
+# name. MongoDB is from conda-forge, and needs micromamba and npm.
 set -euo pipefail
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -38,13 +40,37 @@ make_mariadb() {
 		-c 'ENTRYPOINT ["/entrypoint"]' -c 'CMD ["mariadbd"]' "$work/root.tar" "$1"
 }
 
+make_redis() {
+	unpack redis redis redis-server
+	docker import -c 'ENV PATH=/usr/bin:/bin' -c 'EXPOSE 6379' -c 'WORKDIR /data' \
+		-c 'ENTRYPOINT ["/entrypoint"]' -c 'CMD ["redis-server"]' "$work/root.tar" "$1"
+}
+
+# make_mongo TAG PACKAGE...
+make_mongo() {
+	local to=$work/opt/mongo
+	rm -rf "$to"
+	unpack mongo mongodb
+	micromamba create -y -q -p "$to" --override-channels -c conda-forge "${@:2}"
+	[ -e "$to/bin/mongo" ] ||
+		npm install --silent --no-audit --no-fund --ignore-scripts --omit=optional --prefix "$to" mongosh@2.12.0
+	rm -rf "${to:?}"/{bin/mongos,include,share,lib/*.a}
+	tar -C "$work" --owner=0 --group=0 -rf "$work/root.tar" ./opt/mongo
+	docker import -c 'ENV PATH=/usr/bin:/bin:/opt/mongo/bin:/opt/mongo/node_modules/.bin' -c 'EXPOSE 27017' \
+		-c 'ENTRYPOINT ["/entrypoint"]' -c 'CMD ["mongod"]' "$work/root.tar" "$1"
+}
+
 [ $# != 0 ] || set -- postgres mariadb
 for name; do
 	tag=kchaos/test-$name:1
+	[[ $name != *:* ]] || tag=kchaos/test/$name
 	if docker image inspect "$tag" >/dev/null 2>&1; then continue; fi
 	case $name in
 	postgres) make_postgres "$tag" >/dev/null ;;
 	mariadb) make_mariadb "$tag" >/dev/null ;;
-	*) echo "usage: databases.sh [postgres|mariadb]..." >&2 && exit 2 ;;
+	redis:1) make_redis "$tag" >/dev/null ;;
+	mongo:4) make_mongo "$tag" mongodb=4.2 >/dev/null ;;
+	mongo:8) make_mongo "$tag" mongodb=8 nodejs=22 >/dev/null ;;
+	*) echo "usage: databases.sh [postgres|mariadb|redis:1|mongo:4|mongo:8]..." >&2 && exit 2 ;;
 	esac
 done

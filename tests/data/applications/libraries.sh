@@ -7,6 +7,7 @@
 #	CLASSPATH='FOLDER/java/*'               kafka-clients, out of the Kafka image
 #	PYTHONPATH=FOLDER/fastapi               FastAPI, uvicorn, aiokafka and PyMySQL, for the Python of image.sh
 #	PYTHONPATH=FOLDER/stores                confluent-kafka, pg8000 and PyMySQL, for the same
+#	PYTHONPATH=FOLDER/documents             confluent-kafka, PyMongo and redis, for the same
 #	CLASSPATH='FOLDER/spring/*'             those of frameworks/spring/pom.xml; needs Maven
 #	CLASSPATH='FOLDER/streams/*'            those of frameworks/streams/pom.xml; needs Maven
 #	PYTHONPATH=FOLDER/pytest                pytest and pytest-xdist, and the set python
@@ -45,6 +46,8 @@ install_for_image() {
 fastapi_libraries() { install_for_image "$1" "${fastapi_packages[@]}"; }
 
 stores_libraries() { install_for_image "$1" "${python_packages[1]}" pg8000==1.31.8 pymysql==1.2.4; }
+
+documents_libraries() { install_for_image "$1" "${python_packages[1]}" pymongo==4.10.1 redis==8.1.0 async-timeout==5.0.1; }
 
 # maven_copy PROJECT SCOPE FOLDER
 maven_copy() {

@@ -24,8 +24,9 @@ static int table_print(const struct arrival_table *t, struct strbuf *out)
 	for (const char *id = t->ids; *id && *id != ' '; id++) {
 		if (*id == '!')
 			return 1;
-		if (*id == '-') {
-			strbuf_addstr(out, "FAILED\t");
+		if (*id == '-' || *id == '*') {
+			strbuf_addstr(out, *id == '-' ? "FAILED\t"
+						      : TRANSIENT_MARK "expires\n");
 			continue;
 		}
 		add_id(out, *id);
@@ -44,7 +45,8 @@ static int table_call(struct arrival_table *t, const char *function, struct strb
 	if (strcmp(function, "hold") == 0) {
 		t->holds++;
 		arrival.now_ns += TABLE_HOLD_NS;
-		strbuf_addch(out, '\n');
+		strbuf_addstr(out, t->has_no_lock ? NO_LOCK_MARK "\n10.0.0.2\n10.0.0.3\n"
+						  : "\n");
 		return t->refuses_hold;
 	}
 	ck_assert_str_eq(function, "rows");

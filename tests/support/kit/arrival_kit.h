@@ -13,9 +13,9 @@
 struct arrival_table {
 	const char *name;
 	/* A list for each reading, with spaces between them; the last one stays. '-' marks the next row as failed, and '!'
-	 * makes the reading fail. */
+	 * makes the reading fail. '*' says that rows expire. */
 	const char *ids;
-	bool refuses_hold;
+	bool refuses_hold, has_no_lock;
 	int readings, holds;
 };
 

@@ -79,6 +79,7 @@ static const struct {
 	{"0", "0@0 ", 6, 0, 2, true, true},
 	{"0 0. 0.. 0... 0....", "0@0 ", 6, 2, 2, true, true},
 	{"0 ! 0", "0@0 ", 8, 0, 2, true, true},
+	{"*01", "0@0 1@0 ", 2, 0, 1, true, true},
 	{"01 !", "", 6, 0, 1, true, false},
 	{"0 1 0 1 0 1 0 1 0 1 0", "1@0 ", 9, 0, 10, false, true},
 };
@@ -247,6 +248,16 @@ START_TEST(only_a_stage_that_is_away_gets_the_counts_of_a_good_earlier_reading)
 }
 END_TEST
 
+START_TEST(rows_that_expire_prove_a_loss_only_if_the_scenario_says_so)
+{
+	add_table("rows", "*0 0");
+	arrival.plan->arrives[0].is_role_given = _i;
+	drain = drain_of("aa");
+	assert_waits(6);
+	ck_assert_int_eq(events.at->complete, _i);
+}
+END_TEST
+
 static Suite *drain_record_suite(void)
 {
 	Suite *s = suite_create("arrival/drain_record");
@@ -271,6 +282,8 @@ static Suite *drain_record_suite(void)
 	tcase_add_test(tc, repeated_ids_of_the_server_prove_nothing);
 	tcase_add_test(
 		tc, only_a_stage_that_is_away_gets_the_counts_of_a_good_earlier_reading);
+	tcase_add_loop_test(
+		tc, rows_that_expire_prove_a_loss_only_if_the_scenario_says_so, 0, 2);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -53,12 +53,49 @@ START_TEST(each_place_follows_what_it_waits_for)
 }
 END_TEST
 
+static const struct {
+	enum operation ask;
+	const char *reader, *writer, *path;
+} unlocked[] = {
+	{OPERATION_HTTP, "worker", "worker", "api → topic a → worker → table b (keeps)"},
+	{OPERATION_HTTP, "worker", "api", "api → topic a; api → table b (keeps)"},
+	{OPERATION_HTTP, "worker", NULL, "api → topic a; table b (keeps, order unknown)"},
+	{OPERATION_HTTP, "api", "api",
+	 "api → topic a; api → table b (keeps, order unknown)"},
+	{OPERATION_RECORD, "worker", NULL, "api → topic a → worker → table b (keeps)"},
+};
+
+START_TEST(without_a_lock_a_table_is_placed_only_if_one_way_leads_there)
+{
+	struct workload_plan w = {.ask = unlocked[_i].ask};
+	struct path_survey s = {0};
+	char *text;
+
+	add_topic(&s, "a", 10, "api", unlocked[_i].reader);
+	add_table(&s, "b",
+		  (struct surveyed_place){.has_no_lock = true, .plan.role = STAGE_KEEPS});
+	s.at[1].plan.by = xstrdup_or_null(unlocked[_i].writer);
+	path_survey_arrange(&s, &w);
+	text = path_text(&w);
+	ck_assert_str_eq(text, unlocked[_i].path);
+	ck_assert_int_eq(w.arrives[1].is_unsure, w.arrives[1].is_unplaced);
+	free(text);
+	for (size_t i = 0; i < w.n_arrives; i++)
+		stage_plan_release(&w.arrives[i]);
+	free(w.arrives);
+	path_survey_release(&s);
+}
+END_TEST
+
 static Suite *path_order_suite(void)
 {
 	Suite *s = suite_create("arrival/path_order");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_test(tc, each_place_follows_what_it_waits_for);
+	tcase_add_loop_test(tc,
+			    without_a_lock_a_table_is_placed_only_if_one_way_leads_there,
+			    0, ARRAY_LEN(unlocked));
 	suite_add_tcase(s, tc);
 	return s;
 }

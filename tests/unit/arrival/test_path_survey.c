@@ -46,6 +46,8 @@ static const struct {
 	{"aaa", "01112", "rows 1?", NULL},
 	{"aaa", "00011222", "rows 2?", NULL},
 	{"a-a", "02", "rows 1", NULL},
+	{"aaa", "*012", "", NULL},
+	{"aaa", "*2", "", NULL},
 	{"aaa", "..", "", NULL},
 	{"aaa", "02", "", "table rows is not judged: it has only some"},
 	{"---", "012", "", "only some"},
@@ -222,6 +224,20 @@ START_TEST(a_table_is_of_the_only_service_that_waited_for_it)
 }
 END_TEST
 
+START_TEST(without_a_lock_a_table_is_of_the_only_client_besides_tools)
+{
+	arrival_send("a");
+	arrival_rows("rows", "0")->has_no_lock = true;
+	assert_finds("rows 1", NULL);
+	ck_assert(survey.at[0].has_no_lock && survey.at[0].held_until_ns == NEVER);
+	path_survey_name_writer(&survey, "billing", "10.0.0.3");
+	ck_assert_ptr_null(survey.at[0].plan.by);
+	path_survey_ignore_client(&survey, "10.0.0.2");
+	path_survey_name_writer(&survey, "billing", "10.0.0.3");
+	ck_assert_str_eq(survey.at[0].plan.by, "billing");
+}
+END_TEST
+
 static Suite *path_survey_suite(void)
 {
 	Suite *s = suite_create("arrival/path_survey");
@@ -247,6 +263,7 @@ static Suite *path_survey_suite(void)
 			    ARRAY_LEN(holds));
 	tcase_add_test(tc,
 		       a_topic_waits_for_a_table_unless_it_gets_an_id_during_the_hold);
+	tcase_add_test(tc, without_a_lock_a_table_is_of_the_only_client_besides_tools);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -16,6 +16,7 @@ static const struct {
 	{"012 .", ". 012", "table a (passes on) → table b (keeps)", 0, false},
 	{"012", "2", "table a (keeps) → table b (keeps)", 2, false},
 	{"012", ".", "table a → table b", UINT32_MAX, true},
+	{"012", "*012", "table a (keeps) → table b", 0, false},
 	{"!", "012", "table a → table b (keeps)", 0, true},
 };
 
@@ -66,6 +67,24 @@ START_TEST(copies_are_noted_if_most_are_identical)
 }
 END_TEST
 
+START_TEST(roles_are_decided_before_a_fault_that_precedes_the_start)
+{
+	char kinds[][8] = {"kill", "wait"}, clients[] = "clients", started[] = "started";
+	struct action_plan action = {.kind = kinds[_i]};
+	struct phase_plan phases[] = {
+		[1] = {.actions = &action, .n_actions = 1},
+		[2] = {.until = {.kind = clients, .want = started}}};
+	struct plan p = {.phases = phases,
+			 .n_phases = 3,
+			 .workloads = arrival.plan,
+			 .n_workloads = 1};
+
+	for (int phase = -1; phase < 3; phase++)
+		ck_assert_int_eq(plan_decides_roles_after(&p, phase),
+				 phase == (_i ? 2 : 0));
+}
+END_TEST
+
 static Suite *stage_roles_suite(void)
 {
 	Suite *s = suite_create("arrival/stage_roles");
@@ -77,6 +96,8 @@ static Suite *stage_roles_suite(void)
 			    ARRAY_LEN(roles));
 	tcase_add_test(tc, the_scenario_has_the_last_word);
 	tcase_add_test(tc, copies_are_noted_if_most_are_identical);
+	tcase_add_loop_test(tc, roles_are_decided_before_a_fault_that_precedes_the_start,
+			    0, 2);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -475,6 +475,17 @@ START_TEST(only_requests_before_any_success_and_fault_came_too_early)
 }
 END_TEST
 
+START_TEST(what_a_table_of_unknown_order_lacks_is_no_dual_write)
+{
+	path("tk", "--");
+	is.stages[0].is_unplaced = true;
+	FATE("01", "lost at a");
+	request->outcome = OUTCOME_REJECTED;
+	FATE("01", "rejected, stored");
+	FATE("10", "rejected, stored, dual write");
+}
+END_TEST
+
 static Suite *id_fates_rules_suite(void)
 {
 	Suite *s = suite_create("analyse/application/id_fates_rules");
@@ -510,6 +521,7 @@ static Suite *id_fates_rules_suite(void)
 	tcase_add_test(tc,
 		       at_least_once_allows_copies_of_idempotent_writers_in_a_last_topic);
 	tcase_add_test(tc, only_requests_before_any_success_and_fault_came_too_early);
+	tcase_add_test(tc, what_a_table_of_unknown_order_lacks_is_no_dual_write);
 	suite_add_tcase(s, tc);
 	return s;
 }
