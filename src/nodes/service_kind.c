@@ -8,7 +8,7 @@
 #define DATABASE_IMAGES \
 	"postgres postgresql postgis timescaledb pgvector mysql mysql-server mariadb percona mongo mongodb"
 #define STORE_IMAGES \
-	"redis redis-stack valkey elasticsearch opensearch cassandra scylla clickhouse-server influxdb neo4j couchdb cockroach minio"
+	"elasticsearch opensearch cassandra scylla clickhouse-server influxdb neo4j couchdb cockroach minio"
 #define KAFKA_UI_IMAGES "kafka-ui akhq kafdrop kowl control-center kafka-manager cmak"
 #define TOOL_IMAGES \
 	"schema-registry kafka-exporter prometheus grafana pgadmin4 adminer phpmyadmin mongo-express zookeeper"
@@ -44,6 +44,11 @@ bool service_is_database(const struct service *s)
 		 strstr(s->spec.image, "mariadb")));
 }
 
+bool service_is_redis(const struct service *s)
+{
+	return service_is_one_of(s, "redis redis-stack redis-stack-server valkey");
+}
+
 /* A migration has the image of its database, and ends. */
 bool service_is_awaited_to_end(const struct compose *c, const struct service *s)
 {
@@ -57,7 +62,8 @@ bool service_is_awaited_to_end(const struct compose *c, const struct service *s)
 
 bool service_is_store(const struct compose *c, const struct service *s)
 {
-	return (service_is_database(s) || service_is_one_of(s, STORE_IMAGES) ||
+	return (service_is_database(s) || service_is_redis(s) ||
+		service_is_one_of(s, STORE_IMAGES) ||
 		str_mentions(s->spec.image, "mssql/server")) &&
 	       !service_is_awaited_to_end(c, s);
 }

@@ -9,7 +9,9 @@
 #include "compose/service.h"
 
 bool service_is_database(const struct service *s);
-/* That, a cache or an index. */
+/* Or Valkey. */
+bool service_is_redis(const struct service *s);
+/* A database, a cache or an index. */
 bool service_is_store(const struct compose *c, const struct service *s);
 bool service_is_awaited_to_end(const struct compose *c, const struct service *s);
 

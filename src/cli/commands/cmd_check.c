@@ -135,6 +135,11 @@ static int check_read_project(struct check *c, const char *path, struct err *e)
 	for (size_t i = 0; !c->cli->count[OPTION_DATABASE] && i < p->databases.len; i++)
 		if (!text_list_has(&r->ignored, p->databases.items[i]))
 			text_list_add(&r->databases, p->databases.items[i]);
+	text_list_copy(&r->searched, &r->databases);
+	for (size_t i = 0; i < p->caches.len; i++)
+		if (!text_list_has(&r->ignored, p->caches.items[i]) &&
+		    !text_list_has(&r->searched, p->caches.items[i]))
+			text_list_add(&r->searched, p->caches.items[i]);
 	text_list_copy(&r->ignored, &p->tools);
 	r->nodes = p->first_broker ? 0 : REPLACE_USUAL_NODES;
 	if (!c->cli->count[OPTION_TRY_BOOTSTRAP])
@@ -296,6 +301,7 @@ int command_check(const struct cli *cli, struct err *e)
 	text_list_release(&c.request.compose);
 	text_list_release(&c.request.commands);
 	text_list_release(&c.request.databases);
+	text_list_release(&c.request.searched);
 	text_list_release(&c.request.ignored);
 	text_list_release(&c.request.skipped);
 	pair_list_release(&c.request.headers);

@@ -76,6 +76,8 @@ static void check_project_add(struct check_project *p, const struct compose *c,
 	if (s->is_kafka || replacement_has(changes, REPLACED_BROKER, s->name))
 		return;
 	text_list_add(&p->services, s->name);
+	if (service_is_redis(s) && !s->left_out && !service_is_awaited_to_end(c, s))
+		text_list_add(&p->caches, s->name);
 	if (service_is_tool(s))
 		text_list_add(&p->tools, s->name);
 	else if (!service_is_database(s))
@@ -130,4 +132,5 @@ void check_project_release(struct check_project *p)
 	text_list_release(&p->services);
 	text_list_release(&p->databases);
 	text_list_release(&p->tools);
+	text_list_release(&p->caches);
 }

@@ -16,6 +16,8 @@ struct check_project {
 	char *first_broker;
 	/* All services beside Kafka; of them the databases, and the registries, consoles and monitors. */
 	struct text_list services, databases, tools;
+	/* They are searched for ids, but not made to fail. */
+	struct text_list caches;
 	/* Another service may be the application. */
 	bool has_application;
 };

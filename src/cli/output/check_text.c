@@ -233,7 +233,7 @@ static int check_add_path(const struct check_request *r, struct strbuf *out,
 		strbuf_addstr(out, "    find_path: true\n");
 	if (r->arrives.len)
 		return check_add_stages(r, out, e);
-	check_add_list(out, "    databases", &r->databases, 0);
+	check_add_list(out, "    databases", &r->searched, 0);
 	return 0;
 }
 

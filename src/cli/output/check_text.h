@@ -32,6 +32,8 @@ struct check_request {
 	struct text_list arrives;
 	/* services, and the words of --skip */
 	struct text_list databases, ignored, skipped;
+	/* the services in which ids are looked for */
+	struct text_list searched;
 	bool is_exactly_once, has_slow_faults;
 	const char *id_from;
 	/* the workload with the path that a run has found; NULL: none has */

@@ -22,6 +22,7 @@ static void end(void)
 	text_list_release(&request.arrives);
 	text_list_release(&request.commands);
 	text_list_release(&request.databases);
+	text_list_release(&request.searched);
 	text_list_release(&request.ignored);
 	text_list_release(&request.skipped);
 	pair_list_release(&request.headers);
@@ -148,6 +149,7 @@ START_TEST(records_go_into_a_topic_that_is_their_first_stage)
 	text_list_add(&request.commands, "./two");
 	text_list_add(&request.arrives, "db:psql");
 	text_list_add(&request.databases, "db");
+	text_list_add(&request.searched, "db");
 	text_list_add(&request.ignored, "ui");
 	text_list_add(&request.skipped, _i ? "restart" : "poison");
 	p = written_plan();
