@@ -266,18 +266,19 @@ static bool advise_on_lost_voter(struct advice_search *s)
 	return n != NULL;
 }
 
-/* Nobody gains by a change of a topic that kchaos has deleted. */
-static void advice_drop_canary(struct advice_search *s)
+/* Nobody gains by a change of a topic that kchaos has deleted. True: there was such a step. */
+static bool advice_drop_canary(struct advice_search *s)
 {
 	const struct topic_plan *canary = plan_canary(s->plan);
-	size_t kept = 0;
+	size_t kept = 0, before = s->found.len;
 
-	for (size_t i = 0; i < s->found.len; i++)
+	for (size_t i = 0; i < before; i++)
 		if (canary && strstr(s->found.at[i].text.en, canary->name))
 			next_step_release(&s->found.at[i]);
 		else
 			s->found.at[kept++] = s->found.at[i];
 	s->found.len = kept;
+	return kept < before;
 }
 
 struct next_steps next_steps_of(const struct findings *f, const struct expect_result *j)
@@ -301,7 +302,8 @@ struct next_steps next_steps_of(const struct findings *f, const struct expect_re
 					f->phases[x->phase].end_ns};
 	if (lookup->search)
 		lookup->search(&s);
-	advice_drop_canary(&s);
+	if (advice_drop_canary(&s))
+		return s.found;
 	if (application_explains(f, x))
 		return s.found;
 	advise_on_ids(&s);

@@ -188,12 +188,18 @@ static const char redis_rows[] =
 	" family.why = family.why or why(key, t)\n"
 	"end\n";
 
-/* One script sees one moment. `room` limits how long the server does nothing else. */
+/* One script sees one moment. `room` limits how long the server does nothing else. Names of families are recorded, so they
+ * lack what may be a token or a person. */
 static const char redis_program[] =
+	"local function is_word(s) return #s <= 24 and s:find('^[%a_./-]+$') and not s:find('%l%u.*%l%u.*%l%u') end\n"
 	"local function general(part)\n"
-	" if not part:find('[%d%c\\128-\\255]') then return part end\n"
-	" local word = part:match('^%a[%a_./-]*[_./-]') or ''\n"
-	" return (word:find('[g-zG-Z]') and word or '') .. '*'\n"
+	" if is_word(part) then return part end\n"
+	" local word = not part:find('@') and part:match('^%a[%a_./-]*[_./-]') or ''\n"
+	" return (is_word(word) and word:find('[g-zG-Z]') and word or '') .. '*'\n"
+	"end\n"
+	"local function family_of(key)\n"
+	" local t, f = call('type', key).ok, key:gsub('[^:]+', general)\n"
+	" return (t == 'string' or t == 'hash') and f:gsub(':[^:]+$', ':*') or f\n"
 	"end\n"
 	"local function families(d)\n"
 	" local all, seen, cursor = {}, {}, '0'\n"
@@ -205,7 +211,7 @@ static const char redis_program[] =
 	"  cursor = page[1]\n"
 	"  for _, key in ipairs(page[2]) do\n"
 	"   if not seen[key] and (what ~= 'rows' or key:find(pattern)) then\n"
-	"    local f = what == 'rows' and name or key:gsub('[^:]+', general)\n"
+	"    local f = what == 'rows' and name or family_of(key)\n"
 	"    seen[key], all[f] = true, all[f] or {}\n"
 	"    add(all[f], key)\n"
 	"   end\n"
@@ -227,7 +233,11 @@ static const char redis_program[] =
 	"end\n"
 	"local is_done, e = pcall(function()\n"
 	" if info:find('cluster_enabled:1') then error('a Redis Cluster is not searched', 0) end\n"
-	" if what == 'rows' then return show(base) end\n"
+	" if what == 'rows' then\n"
+	"  show(base)\n"
+	"  if #out == 0 and (gone > 0 or evicts) then out[1] = '>\\\\Eremoves' end\n"
+	"  return\n"
+	" end\n"
 	" if info:find('role:slave') then return end\n"
 	" for d in info:gmatch('\\ndb(%d+):keys') do show(d) end\n"
 	" if what == 'writes' and gone > 0 then out[#out + 1] = '>0\\t*\\t' .. gone .. '\\tremoves' end\n"

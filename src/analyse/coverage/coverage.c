@@ -120,6 +120,8 @@ static bool coverage_items_are_alike(const struct coverage_item *a,
 {
 	return (a->what.id == MSG_UNCHECKED_TOPICS || a->what.id == MSG_COVERED_ROWS) &&
 	       a->what.id == b->what.id && a->state == b->state &&
+	       (a->what.id != MSG_COVERED_ROWS || !a->why.en || !b->why.en ||
+		strcmp(a->why.en, b->why.en) == 0) &&
 	       (!a->how.en || strcmp(a->how.en, b->how.en) == 0);
 }
 
