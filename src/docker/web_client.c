@@ -1,6 +1,8 @@
 #include "docker/web_client.h"
 
 #include <curl/curl.h>
+#include <poll.h>
+#include <sys/socket.h>
 
 #include "base/mem.h"
 #include "docker/http.h"
@@ -207,7 +209,17 @@ struct web_response web_client_request(struct web_client *c, const struct web_re
 	return r;
 }
 
-bool web_port_is_closed(const struct web_request *q)
+static bool web_client_is_dropped(const struct web_client *c, int within_ms)
+{
+	struct pollfd p = {.fd = -1, .events = POLLIN};
+	char byte;
+
+	(void)curl_easy_getinfo(c->curl, CURLINFO_ACTIVESOCKET, &p.fd);
+	return p.fd < 0 ||
+	       (poll(&p, 1, within_ms) > 0 && recv(p.fd, &byte, 1, MSG_PEEK) <= 0);
+}
+
+static enum web_outcome web_port_try(const struct web_request *q, int hold_ms)
 {
 	struct web_client *c = web_client_new();
 	struct curl_slist *routes = web_client_set_route(c->curl, q);
@@ -217,8 +229,22 @@ bool web_port_is_closed(const struct web_request *q)
 	(void)curl_easy_setopt(c->curl, CURLOPT_CONNECT_ONLY, 1L);
 	(void)curl_multi_add_handle(c->multi, c->curl);
 	outcome = web_client_wait(c, q);
+	if (hold_ms && web_client_is_dropped(c, hold_ms))
+		outcome = WEB_NOT_CONNECTED;
 	(void)curl_multi_remove_handle(c->multi, c->curl);
 	web_client_free(c);
 	curl_slist_free_all(routes);
-	return outcome == WEB_NOT_CONNECTED;
+	return outcome;
+}
+
+bool web_port_is_closed(const struct web_request *q)
+{
+	return web_port_try(q, 0) == WEB_NOT_CONNECTED;
+}
+
+bool web_port_stays_open(const struct web_request *q)
+{
+	enum { HOLD_MS = 300 };
+
+	return web_port_try(q, HOLD_MS) == WEB_ANSWERED;
 }

@@ -60,5 +60,7 @@ struct web_response web_client_request(struct web_client *c, const struct web_re
 
 /* Opens a connection for the request and closes it, without sending it. True: it was refused. */
 bool web_port_is_closed(const struct web_request *q);
+/* The same. True: it was kept for a moment. Docker's proxy accepts a connection, and closes it if nothing listens. */
+bool web_port_stays_open(const struct web_request *q);
 
 #endif

@@ -131,7 +131,11 @@ static int host_start(const struct host_job *job, int out, int err, pid_t *pid,
 	char *argv[] = {shell, option, script, NULL};
 	char **env = job->node ? command_environment_of_node(job->topology, job->node)
 			       : command_environment_new(job->topology);
-	int rc = spawn_child(
+	int rc;
+
+	if (job->variables)
+		env = command_environment_add(env, job->variables);
+	rc = spawn_child(
 		&(struct spawn){.program = shell,
 				.argv = argv,
 				.env = env,

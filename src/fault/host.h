@@ -25,6 +25,8 @@ struct host_job {
 	const struct topology *topology;
 	/* Of an external cluster, for KCHAOS_NODE_ID and KCHAOS_NODE_HOST; or NULL. */
 	const struct node *node;
+	/* More variables; or NULL. */
+	const struct pair_list *variables;
 	/* Gets its process. NULL: none. */
 	void (*on_start)(void *arg, pid_t pid);
 	/* Called several times a second while the command runs. NULL: none. */

@@ -73,6 +73,7 @@ static void check_project_add(struct check_project *p, const struct compose *c,
 {
 	const struct replacement *changes = &compose_topology(c)->replacement;
 
+	text_list_add(&p->all_services, s->name);
 	if (s->is_kafka || replacement_has(changes, REPLACED_BROKER, s->name))
 		return;
 	text_list_add(&p->services, s->name);
@@ -127,6 +128,7 @@ void check_project_read(struct check_project *out, const struct cli *cli,
 void check_project_release(struct check_project *p)
 {
 	free(p->first_broker);
+	text_list_release(&p->all_services);
 	text_list_release(&p->services);
 	text_list_release(&p->databases);
 	text_list_release(&p->tools);

@@ -18,6 +18,8 @@ struct check_project {
 	struct text_list services, databases, tools;
 	/* Another service may be the application. */
 	bool has_application;
+	/* with those of Kafka */
+	struct text_list all_services;
 };
 
 void check_project_read(struct check_project *out, const struct cli *cli,

@@ -87,6 +87,19 @@ char **command_environment_of_node(const struct topology *t, const struct node *
 	return env.item;
 }
 
+char **command_environment_add(char **env, const struct pair_list *variables)
+{
+	struct variables all = {env, 0};
+
+	while (all.item[all.len])
+		all.len++;
+	for (size_t i = 0; i < variables->len; i++)
+		command_set_variable(&all, variables->items[i].key,
+				     xstrdup(variables->items[i].value));
+	(void)GROW(all.item, all.len);
+	return all.item;
+}
+
 void command_environment_free(char **env)
 {
 	for (char **e = env; e && *e; e++)

@@ -7,6 +7,7 @@
 #ifndef MODEL_CLUSTER_COMMAND_ENVIRONMENT_H
 #define MODEL_CLUSTER_COMMAND_ENVIRONMENT_H
 
+#include "base/lists.h"
 #include "model/cluster/topology.h"
 
 /* Returns texts "NAME=value", with NULL at the end. `t` NULL: the cluster was removed. */
@@ -15,6 +16,8 @@ char **command_environment_new(const struct topology *t);
 char **command_environment_of_program(const struct topology *t);
 /* With KCHAOS_NODE_ID and KCHAOS_NODE_HOST of a node of an external cluster. */
 char **command_environment_of_node(const struct topology *t, const struct node *n);
+/* Takes `env`, and returns it with these variables. */
+char **command_environment_add(char **env, const struct pair_list *variables);
 void command_environment_free(char **env);
 
 #endif

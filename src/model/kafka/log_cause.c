@@ -122,6 +122,44 @@ const char *log_last_message(const char *log)
 	return last;
 }
 
+static bool line_misses_server(const char *line)
+{
+	static const char *const words[] = {"unable to bootstrap",
+					    "NoBrokersAvailable",
+					    "out of available brokers",
+					    "does not host this topic",
+					    "unknown topic",
+					    "UnknownTopic",
+					    "UNKNOWN_TOPIC",
+					    "no leader for this",
+					    "leader not available",
+					    "coordinator is not available",
+					    "group coordinator not found",
+					    "ECONNREFUSED",
+					    "connection refused",
+					    "system is starting up"};
+	char *text = xstrndup(line, strcspn(line, "\n"));
+	bool does = false;
+
+	for (size_t i = 0; i < ARRAY_LEN(words); i++)
+		does |= str_mentions(text, words[i]);
+	free(text);
+	return does;
+}
+
+const char *log_missing_server(const char *log)
+{
+	enum { MESSAGES_SEARCHED = 6 };
+	const char *at = log + strlen(log);
+
+	for (int n = 0; at > log && n < MESSAGES_SEARCHED; n += line_is_message(at)) {
+		at = line_begin(log, at - 1);
+		if (line_is_message(at) && line_misses_server(at))
+			return at;
+	}
+	return NULL;
+}
+
 bool log_unknown_host(const char *log, char *out, size_t cap)
 {
 	static const char sign[] = "UnknownHostException: ";

@@ -18,6 +18,9 @@ void log_cause(const char *log, char *out, size_t cap);
  * It ends at the next line break. */
 const char *log_last_message(const char *log);
 
+/* One of its last messages that says that Kafka, a topic or another server was not there; NULL: none does. */
+const char *log_missing_server(const char *log);
+
 /* The name that the node could not resolve most recently; false: the log has none. */
 bool log_unknown_host(const char *log, char *out, size_t cap);
 
