@@ -56,6 +56,7 @@ int control_init(struct control *c, struct err *e)
 	atomic_init(&c->begin_ns, NEVER);
 	atomic_init(&c->end_ns, INT64_MAX);
 	atomic_init(&c->phase, NO_PHASE);
+	atomic_init(&c->awaits_setup, c->plan->n_setup > 0);
 	if (pthread_mutex_init(&c->events_lock, NULL) != 0)
 		return err_set(e, CODE_NO_RESOURCE, "cannot make a lock");
 	c->acked = xcalloc(c->plan->n_topics, sizeof(*c->acked));
@@ -78,6 +79,7 @@ void control_release(struct control *c)
 		(void)pthread_mutex_destroy(
 			&c->events_lock); /* no thread uses it any more */
 	free(c->acked);
+	pair_list_release(&c->setup_values);
 	free(c->tool_firsts);
 }
 

@@ -60,6 +60,10 @@ struct control {
 	atomic_bool give_up; /* stop waiting for outstanding responses */
 	atomic_bool quit;    /* consumers end; producers and probers give up */
 	atomic_bool interrupted;
+
+	/* Requests to applications wait for the set-up. Its values are constant once this is cleared. */
+	atomic_bool awaits_setup;
+	struct pair_list setup_values;
 };
 
 int control_init(struct control *c, struct err *e); /* after the members above were set */

@@ -143,6 +143,12 @@ const struct marks *load_tool_firsts(const struct load *l)
 
 /* ---- control ---- */
 
+void load_end_setup(struct load *l, const struct pair_list *values)
+{
+	pair_list_copy(&l->control.setup_values, values);
+	atomic_store(&l->control.awaits_setup, false);
+}
+
 void load_begin(struct load *l, int64_t at_ns)
 {
 	atomic_store(&l->control.begin_ns, at_ns);

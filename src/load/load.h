@@ -68,6 +68,9 @@ struct load *load_start(const struct plan *plan, const struct topology *topology
 			const struct clock *clock, struct record *record, uint32_t run_id,
 			struct err *e);
 
+/* If the plan has `setup`, applications get no request before this call. */
+void load_end_setup(struct load *load, const struct pair_list *values);
+
 /* Waits until every partition of every producing workload has acknowledged a record and every consuming
  * workload has received one from each such partition, and each kind of request was answered once by each
  * target. -1: not until `until_ns` (the error names what is missing), or interrupted. */

@@ -125,6 +125,10 @@ bool running_clients_have_started(struct running_scenario *r, struct strbuf *see
 {
 	running_note_clients(r);
 	application_find_ended(r);
+	if (running_restarting_service(r)) {
+		strbuf_addf(seen, "%s is starting again", running_restarting_service(r));
+		return false;
+	}
 	return client_waits_started(&r->client_waits, r->view.watched,
 				    plan_needs_reader(r->plan), clock_now(&r->clock),
 				    seen);

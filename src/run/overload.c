@@ -67,6 +67,7 @@ int running_await_settling(struct running_scenario *r, struct err *e)
 	while (rc == 0 && state == SETTLING) {
 		rc = running_wait_until(r, clock_now(&r->clock) + POLL_NS, e);
 		running_note_clients(r);
+		running_rehearse(r);
 		running_count_workloads(r, clock_now(&r->clock));
 		state = settling_update(&s, r->workloads, clock_now(&r->clock));
 	}

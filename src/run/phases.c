@@ -244,6 +244,7 @@ static int phase_wait_condition(struct running_scenario *r, const struct phase_p
 			   now_ns - since_ns > FINISH_NS) {
 			*why = FACT_CUT_SHORT;
 		} else {
+			running_rehearse(r);
 			running_tell_wait(r, strbuf_text(&seen), deadline);
 			rc = running_wait_until(r, now_ns + 50 * NS_PER_MS, e);
 		}

@@ -21,6 +21,8 @@ static void running_release(struct running_scenario *r)
 {
 	view_release(&r->view);
 	ids_release(&r->ended);
+	service_watch_release(&r->services);
+	free(r->cold_starts);
 	node_labels_release(&r->node_labels);
 	event_queue_release(&r->queue);
 	(void)pthread_mutex_destroy(&r->interruptible_lock);
@@ -39,6 +41,7 @@ int run_scenario(struct plan *plan, struct cluster *cluster, const struct run_op
 				     .opts = opts,
 				     .cluster = cluster,
 				     .topology = cluster_topology(cluster),
+				     .services = {.cluster = cluster, .plan = plan},
 				     .phase = NO_PHASE,
 				     .phase_end_ns = NEVER,
 				     .stage = "starting"};

@@ -26,6 +26,7 @@
 #include "run/client_waits.h"
 #include "run/event_queue.h"
 #include "run/run.h"
+#include "run/services.h"
 #include "run/signals.h"
 #include "run/snapshots.h"
 #include "run/undo_timers.h"
@@ -69,6 +70,10 @@ struct running_scenario {
 	struct offset_watch *offsets;
 	struct watched *watched_before;
 	struct client_waits client_waits;
+	struct service_watch services;
+	/* cold_start.c: one for each other service, or NULL; and when they were last inspected */
+	struct cold_start *cold_starts;
+	int64_t cold_seen_ns;
 	/* of each other service, before the first fault (run_tables.c); or NULL */
 	struct table_writes *table_writes;
 	struct arrival_wait *saved_arrivals; /* see running_save_arrivals(); or NULL */
@@ -194,6 +199,26 @@ void running_note_timeout(struct running_scenario *r);
 /* For action_ctx.client_services; from any thread. */
 void running_client_services(void *arg, struct ids *out);
 struct live_traffic running_copy_traffic(void *arg);
+
+/* ---- cold_start.c: services that end before the application has started are started again ---- */
+
+/* Before the cluster starts, and after each set-up command: each service has all its attempts. */
+void running_allow_restarts(struct running_scenario *r);
+/* To be called again and again while Kafka is ready. `is_loaded`: the warm-up is over. */
+void running_restart_services(struct running_scenario *r, bool is_loaded);
+/* Has it ended again although Kafka was ready? */
+bool running_service_keeps_ending(const struct running_scenario *r, const struct node *n);
+/* One that is not yet past the point at which it ended; or NULL. */
+const char *running_restarting_service(const struct running_scenario *r);
+
+/* ---- user_setup.c: the commands under `setup`, after load_start() ---- */
+
+int running_user_setup(struct running_scenario *r, struct err *e);
+
+/* ---- rehearsal.c: the time until `clients: started`, if no fault comes earlier ---- */
+
+/* To be called again and again after the warm-up. */
+void running_rehearse(struct running_scenario *r);
 
 /* ---- checks.c ---- */
 

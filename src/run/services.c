@@ -4,6 +4,7 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/secret.h"
+#include "base/utf8.h"
 #include "fault/action.h"
 #include "model/kafka/log_cause.h"
 #include "model/plan/program.h"
@@ -13,6 +14,7 @@ enum { SERVICE_LOG_LINES = 100, SERVICE_LINE_MAX = 250 };
 void service_watch_release(struct service_watch *w)
 {
 	ids_release(&w->warned);
+	ids_release(&w->spared);
 }
 
 static const struct node *url_service(const struct topology *t, const char *url,
@@ -102,6 +104,8 @@ int service_watch_require(const struct service_watch *w, struct err *e)
 	for (size_t i = 0; i < w->plan->n_phases; i++)
 		require_of_actions(w, w->plan->phases[i].actions,
 				   w->plan->phases[i].n_actions);
+	for (size_t i = 0; i < w->plan->n_setup; i++)
+		require_selected(w, w->plan->setup[i].service);
 	for (size_t i = 0; i < w->plan->n_programs; i++)
 		if (program_is_service(&w->plan->programs[i]))
 			require_selected(w, w->plan->programs[i].target);
@@ -125,6 +129,27 @@ static const char *service_first_workload(const struct service_watch *w,
 	return NULL;
 }
 
+char *service_end_line(const struct service_watch *w, const struct node *n,
+		       bool *out_misses_server)
+{
+	struct strbuf log = STRBUF_INIT;
+	struct err unread = {0};
+	const char *at;
+	char *masked, *line;
+
+	(void)cluster_log_tail(w->cluster, n, SERVICE_LOG_LINES, &log, &unread);
+	masked = secret_mask_output(strbuf_text(&log));
+	at = log_missing_server(masked);
+	*out_misses_server = at != NULL;
+	at = at ? at : log_last_message(masked);
+	line = xstrndup(at, strcspn(at, "\r\n"));
+	strbuf_clear(&log);
+	utf8_add_escaped(&log, *line ? line : "-", SERVICE_LINE_MAX);
+	free(masked);
+	free(line);
+	return strbuf_detach(&log);
+}
+
 /* "ended with exit code 1; its log ends with: ..." Caller frees. */
 static char *service_describe_end(const struct service_watch *w, const struct node *n,
 				  const struct node_state *s)
@@ -134,6 +159,7 @@ static char *service_describe_end(const struct service_watch *w, const struct no
 	int rc = cluster_log_tail(w->cluster, n, SERVICE_LOG_LINES, &log, &unread);
 	char *masked = secret_mask_output(strbuf_text(&log)); /* before it is cut */
 	const char *line = log_last_message(masked);
+	const char *missed = is_aux_service(n->id) ? log_missing_server(masked) : NULL;
 	char cause[SERVICE_LINE_MAX];
 	size_t len;
 
@@ -148,6 +174,14 @@ static char *service_describe_end(const struct service_watch *w, const struct no
 	else
 		strbuf_addf(&out, "ended and was started again %d time%s; ",
 			    s->restart_count, s->restart_count == 1 ? "" : "s");
+	if (missed && missed != line) {
+		size_t shown = strcspn(missed, "\r\n");
+
+		strbuf_addf(
+			&out,
+			"it missed a server or topic (check its address and 'depends_on'): %.*s; ",
+			shown < SERVICE_LINE_MAX ? (int)shown : SERVICE_LINE_MAX, missed);
+	}
 	if (len > 0)
 		strbuf_addf(&out, "its log %s: %.*s",
 			    line == cause ? "says" : "ends with",
@@ -182,6 +216,8 @@ static int service_check_end(struct service_watch *w, const struct node *n, bool
 	if (!workload && (ids_has(&w->warned, n->id) || cluster_is_adopted(w->cluster)))
 		return 0;
 	if (!service_has_ended(w, n, is_final, &s) || (may_finish && s.exit_code == 0))
+		return 0;
+	if (!is_final && ids_has(&w->spared, n->id) && s.exit_code != 0 && !s.oom_killed)
 		return 0;
 	end = service_describe_end(w, n, &s);
 	if (workload) {

@@ -12,6 +12,8 @@ struct service_watch {
 	struct cluster *cluster;
 	const struct plan *plan;
 	struct ids warned; /* services that no workload names, and that have failed */
+	/* Those that cold_start.c may start again: their failure does not count yet. */
+	struct ids spared;
 };
 void service_watch_release(struct service_watch *w);
 
@@ -21,6 +23,10 @@ int service_watch_require(const struct service_watch *w, struct err *e);
 /* Fails if one of them has ended; the failure of another service is a warning. A service that Docker restarts may be
  * waiting for Kafka, so it counts only with `is_final`. */
 int service_watch_check(struct service_watch *w, bool is_final, struct err *e);
+
+/* The line of its log that most likely says why it ended. Caller frees. */
+char *service_end_line(const struct service_watch *w, const struct node *n,
+		       bool *out_misses_server);
 
 /* Fails if a node has ended, and Docker does not restart it. */
 int service_watch_check_nodes(const struct service_watch *w, struct err *e);

@@ -132,7 +132,6 @@ static bool cluster_progress(void *arg, const char *text)
 
 struct ready_wait {
 	struct running_scenario *run;
-	struct service_watch *services;
 	int64_t next_check_ns;
 };
 
@@ -146,13 +145,12 @@ static bool ready_progress(void *arg, const char *text)
 	if (clock_now(&r->clock) < w->next_check_ns)
 		return true;
 	w->next_check_ns = clock_now(&r->clock) + SERVICES_NS;
-	return service_watch_check(w->services, false, &r->stop) == 0;
+	return service_watch_check(&r->services, false, &r->stop) == 0;
 }
 
-static int setup_await_ready(struct running_scenario *r, struct service_watch *services,
-			     struct err *e)
+static int setup_await_ready(struct running_scenario *r, struct err *e)
 {
-	struct ready_wait w = {.run = r, .services = services};
+	struct ready_wait w = {.run = r};
 
 	return running_reason(
 		r, cluster_ready(r->cluster, READY_NS, ready_progress, &w, e), e);
@@ -174,8 +172,7 @@ static int start_cluster(struct running_scenario *r, struct err *e)
 	return running_reason(r, rc, e);
 }
 
-static int setup_cluster(struct running_scenario *r, struct service_watch *services,
-			 struct err *e)
+static int setup_cluster(struct running_scenario *r, struct err *e)
 {
 	int64_t before = clock_now(&r->clock);
 	size_t up = r->topology->len - cluster_absent_nodes(r->cluster)->len;
@@ -206,7 +203,7 @@ static int setup_cluster(struct running_scenario *r, struct service_watch *servi
 	r->snapshots = snapshots_begin(r->cluster, r->observer, &r->clock, r->record, e);
 	if (!r->snapshots)
 		return -1;
-	if (setup_await_ready(r, services, e) < 0)
+	if (setup_await_ready(r, e) < 0)
 		return -1;
 	running_stage(r, "%zu node%s ready after %.1f s", up, up == 1 ? "" : "s",
 		      ns_to_s(clock_now(&r->clock) - before));
@@ -228,8 +225,7 @@ static int setup_check_actions(struct running_scenario *r, struct err *e)
 }
 
 /* Waits in short steps, and checks the services after each. */
-static int setup_warm_up(struct running_scenario *r, struct service_watch *services,
-			 struct err *e)
+static int setup_warm_up(struct running_scenario *r, struct err *e)
 {
 	int64_t until_ns = clock_now(&r->clock) +
 			   (plan_start_phase(r->plan) >= 0 ? START_NS : WARM_NS);
@@ -242,12 +238,14 @@ static int setup_warm_up(struct running_scenario *r, struct service_watch *servi
 				  (cold.code != CODE_NOT_WARM || step_ns >= until_ns ||
 				   clock_now(&r->clock) < step_ns);
 
-		if (service_watch_check(services, has_failed, e) < 0 ||
-		    service_watch_check_nodes(services, e) < 0)
+		if (!has_failed)
+			running_restart_services(r, false);
+		if (service_watch_check(&r->services, has_failed, e) < 0 ||
+		    service_watch_check_nodes(&r->services, e) < 0)
 			return -1;
 		if (has_failed) {
 			*e = cold;
-			service_watch_add_restarts(services, e);
+			service_watch_add_restarts(&r->services, e);
 		}
 		if (has_failed || rc == 0)
 			return rc;
@@ -273,8 +271,7 @@ static int setup_create_topics(struct running_scenario *r, struct err *e)
 		       : admin_create_topics(r->cluster, r->plan, TOPICS_NS, NULL, e);
 }
 
-static int setup_load(struct running_scenario *r, struct service_watch *services,
-		      struct err *e)
+static int setup_load(struct running_scenario *r, struct err *e)
 {
 	size_t n = r->plan->n_workloads + r->plan->n_programs;
 
@@ -284,7 +281,7 @@ static int setup_load(struct running_scenario *r, struct service_watch *services
 	    running_prepare_workloads(r, e) < 0) {
 		struct err ended = {0};
 
-		if (service_watch_check_nodes(services, &ended) < 0)
+		if (service_watch_check_nodes(&r->services, &ended) < 0)
 			*e = ended;
 		return setup_failed(r, e);
 	}
@@ -300,19 +297,19 @@ static int setup_load(struct running_scenario *r, struct service_watch *services
 	(void)pthread_mutex_lock(&r->interruptible_lock); /* fails on misuse only */
 	r->interruptible = r->load;
 	(void)pthread_mutex_unlock(&r->interruptible_lock);
-	return setup_warm_up(r, services, e) < 0 ? setup_failed(r, e) : 0;
+	return running_user_setup(r, e) < 0 || setup_warm_up(r, e) < 0
+		       ? setup_failed(r, e)
+		       : 0;
 }
 
 static int setup_cluster_and_load(struct running_scenario *r, struct err *e)
 {
-	struct service_watch services = {.cluster = r->cluster, .plan = r->plan};
-	bool has_failed = service_watch_require(&services, e) < 0 ||
-			  setup_cluster(r, &services, e) < 0 ||
-			  (!r->is_too_small && (setup_check_actions(r, e) < 0 ||
-						setup_load(r, &services, e) < 0));
-
-	service_watch_release(&services);
-	return has_failed ? -1 : 0;
+	running_allow_restarts(r);
+	if (service_watch_require(&r->services, e) < 0 || setup_cluster(r, e) < 0)
+		return -1;
+	if (r->is_too_small)
+		return 0;
+	return setup_check_actions(r, e) < 0 ? -1 : setup_load(r, e);
 }
 
 struct fact group_remark(const struct topology *t, const struct view *view,

@@ -237,6 +237,8 @@ void check_external_action(struct build *b, const struct ynode *at,
 extern const struct field accept_fields[];
 void read_accepted(struct build *b, const struct ynode *list);
 void check_health_keys(struct build *b, const struct ynode *root);
+extern const struct field setup_fields[];
+void read_setup(struct build *b, const struct ynode *list);
 void check_external_workloads(struct build *b, const struct ynode *root);
 /* Before variables are replaced. */
 void check_node_variables(const struct ynode *root, struct diags *d);

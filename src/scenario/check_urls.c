@@ -76,11 +76,25 @@ static bool path_check_needs(const struct ynode *map, const struct plan *plan,
 	return false;
 }
 
+static bool setup_check_services(const struct ynode *list, const struct topology *t,
+				 struct diags *d)
+{
+	yaml_foreach (e, list) {
+		const struct ynode *in = ynode_get(e->value, "in");
+
+		if (in && !topology_any_by_name(t, in->text)) {
+			url_report_service(in, in->text, false, t, d);
+			return false;
+		}
+	}
+	return true;
+}
+
 int scenario_check_urls(const struct scenario *s, const struct topology *t,
 			struct diags *d)
 {
 	const struct ynode *workloads = ynode_get(s->doc.root, "workloads");
-	bool ok = true;
+	bool ok = setup_check_services(ynode_get(s->doc.root, "setup"), t, d);
 
 	for (size_t i = 0; i < s->plan.n_workloads; i++) {
 		const struct workload_plan *w = &s->plan.workloads[i];

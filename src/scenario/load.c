@@ -193,6 +193,7 @@ static void read_top(struct build *b, struct scenario *s, const struct ynode *ro
 	remark_shared_topics(b, ynode_get(root, "workloads"));
 	check_external_workloads(b, root);
 	read_watch(b, root);
+	read_setup(b, ynode_get(root, "setup"));
 	read_phases(b, ynode_get(root, "phases"));
 	check_perf_workloads(b, ynode_get(root, "workloads"), ynode_get(root, "phases"));
 	check_late_workloads(b, ynode_get(root, "workloads"));

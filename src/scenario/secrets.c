@@ -3,8 +3,10 @@
 #include "base/http_target.h"
 #include "base/mem.h"
 #include "base/secret.h"
+#include "base/str.h"
 #include "base/word_list.h"
 #include "model/plan/request_id.h"
+#include "model/plan/setup_values.h"
 #include "yaml/secret_scan.h"
 
 #include <ctype.h>
@@ -56,10 +58,23 @@ static bool is_small_number(const char *value)
 	return *value && strlen(value) <= 3 && !value[strspn(value, "0123456789")];
 }
 
+/* "Bearer {{TOKEN}}" */
+static bool header_is_from_setup(const char *value)
+{
+	static const char *const schemes[] = {"", "Bearer ", "Basic ", "Token "};
+
+	for (size_t i = 0; i < ARRAY_LEN(schemes); i++)
+		if (str_starts(value, schemes[i]) &&
+		    text_is_setup_name(value + strlen(schemes[i])))
+			return true;
+	return false;
+}
+
 bool header_is_public(const char *name, const char *value)
 {
 	return !has_variable(value) &&
-	       (is_small_number(value) || strcasecmp(name, "Content-Type") == 0 ||
+	       (is_small_number(value) || header_is_from_setup(value) ||
+		strcasecmp(name, "Content-Type") == 0 ||
 		strcasecmp(name, "Accept") == 0 || strcmp(name, "__TypeId__") == 0 ||
 		strcmp(value, id_placeholder(ID_TEXT)) == 0 ||
 		strcmp(value, id_placeholder(ID_UUID)) == 0 ||

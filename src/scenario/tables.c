@@ -22,6 +22,8 @@ const struct field scenario_fields[] = {
 	 "what your application promises; at-least-once: ids that a reader processes again are a warning, and do not count for `duplicated`"},
 	{"ignore", FIELD_LIST, 0, NULL, NULL,
 	 "services that are no part of the application: their clients are not judged, awaited or restarted"},
+	{"setup", FIELD_LIST, 0, NULL, NULL,
+	 "commands that run before the first request"},
 	{"accept", FIELD_LIST, 0, NULL, NULL,
 	 "known bugs of your application: they are shown, but do not fail the run"},
 	{"prefix", FIELD_TEXT, 0, NULL, NULL,
@@ -45,6 +47,14 @@ const struct field accept_fields[] = {
 	{"service", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
 	 "the name under which it is listed"},
 	{"reason", FIELD_TEXT, 0, NULL, NULL, "for the reports"},
+	FIELD_END,
+};
+
+const struct field setup_fields[] = {
+	{"run", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
+	 "for sh; an output line NAME=value gives {{NAME}}"},
+	{"in", FIELD_TEXT, 0, NULL, NULL, "service; default: this machine"},
+	{"timeout", FIELD_DURATION, 0, "2m", NULL, "time limit"},
 	FIELD_END,
 };
 
@@ -434,6 +444,7 @@ const struct scenario_table scenario_tables[] = {
 	 until_fields},
 	{"phases[].do[].storm.of[]", "additional keys of an action in a storm",
 	 random_fault_fields},
+	{"setup[]", "a set-up command", setup_fields},
 	{"accept[]", "a known bug", accept_fields},
 	{"questions[]", "a question that the written report answers", question_fields},
 	{"TEXT IN TWO LANGUAGES",

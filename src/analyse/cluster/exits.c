@@ -129,6 +129,20 @@ static bool exit_is_planned(const struct findings *f, const struct exit_finding 
 	       x->at_ns >= stop_ns;
 }
 
+static bool exit_was_of_cold_start(const struct findings *f, const struct exit_finding *x)
+{
+	const struct timeline *t = &f->run->timeline;
+	const char *name = topology_name(&f->run->header.topology, x->node);
+
+	for (size_t i = 0; name && x->started_ns != NEVER && i < t->len; i++)
+		if (t->at[i].kind == EVENT_NOTE &&
+		    t->at[i].at_ns >= x->at_ns - REPORTED_WITHIN_NS &&
+		    fact_id(&t->at[i].fact) == FACT_COLD_START &&
+		    strcmp(fact_value(&t->at[i].fact, "service"), name) == 0)
+			return true;
+	return false;
+}
+
 /* A service that has done its job before the first action, or one that is restarted until Kafka is there. */
 static bool exit_is_part_of_setup(const struct findings *f, const struct exit_finding *x)
 {
@@ -138,7 +152,8 @@ static bool exit_is_part_of_setup(const struct findings *f, const struct exit_fi
 		return false;
 	if (x->exit_code == 0 && !x->from_outside && !exit_workload(f, x))
 		return !f->n_actions || x->at_ns < f->actions[0].requested_ns;
-	return has_begun && x->at_ns < f->begin_ns && x->started_ns != NEVER;
+	return (has_begun && x->at_ns < f->begin_ns && x->started_ns != NEVER) ||
+	       exit_was_of_cold_start(f, x);
 }
 
 /* ---- its log ---- */

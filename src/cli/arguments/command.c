@@ -10,7 +10,7 @@ const struct command commands[] = {
 	 "SCENARIO is a file or a name; `kchaos run` alone lists the names. You can repeat --program. With -o FILE.md, .pdf or .docx, that file gets the write-up."},
 	{"check", "[FOLDER|FILE] [-- COMMAND]",
 	 "find lost and duplicated records when Kafka fails", 0, SIZE_MAX, command_check,
-	 "It starts the project of the folder (default: this one) and COMMAND, injects faults for a minute or two, and leaves its scenario in kchaos-check.yaml. Without a Compose file, COMMAND gets a cluster at localhost:9092. You can repeat --program, --header and --arrives."},
+	 "It starts the project of the folder (default: this one) and COMMAND, injects faults for a minute or two, and leaves its scenario in kchaos-check.yaml. Without a Compose file, COMMAND gets a cluster at localhost:9092. You can repeat --program, --setup, --header and --arrives."},
 	{"watch", "SERVERS [-- COMMAND]", "measure any cluster during a maintenance", 1,
 	 SIZE_MAX, command_watch,
 	 "It judges partitions, commits, connections, quorum and a topic of its own while COMMAND runs, or for --for, or until Ctrl-C. It needs no Docker, and leaves its scenario in kchaos-watch.yaml."},

@@ -43,6 +43,8 @@
 	X(URL, "url", 0, "URL", "send requests to this URL of the application")                               \
 	X(TOPIC, "topic", 0, "NAME",                                                                          \
 	  "instead of requests: write records into this topic")                                               \
+	X(SETUP, "setup", 0, "COMMAND",                                                                       \
+	  "run before the first request; also SERVICE:COMMAND")                                               \
 	X(METHOD, "method", 0, "M", "HTTP method (default GET, or POST with a body)")                         \
 	X(HEADER, "header", 0, "TEXT", "'Name: value' for each request or record")                            \
 	X(KEY, "key", 0, "TEXT", "key of each record; {id} becomes a unique id")                              \
@@ -156,8 +158,8 @@ struct cli {
 	size_t n_args;
 	/* the last ones of them, which follow "--" */
 	size_t n_after_dashes;
-	/* each value of --arrives, --header and --program */
-	struct text_list arrives, headers, programs;
+	/* each value of --arrives, --header, --program and --setup */
+	struct text_list arrives, headers, programs, setup;
 	/* `value` of a list that was given in several parts */
 	char *joined[OPTION_COUNT];
 	struct text_list more_compose; /* the values of --compose after the first */

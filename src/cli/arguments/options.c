@@ -55,6 +55,8 @@ int cli_add_option(struct cli *cli, size_t option, const char *value, struct err
 		text_list_add(&cli->arrives, value);
 	} else if (option == OPTION_HEADER) {
 		text_list_add(&cli->headers, value);
+	} else if (option == OPTION_SETUP) {
+		text_list_add(&cli->setup, value);
 	} else if (option == OPTION_PROGRAM) {
 		text_list_add(&cli->programs, value);
 	} else if (before && option == OPTION_COMPOSE) {
@@ -116,6 +118,7 @@ void cli_release(struct cli *cli)
 	text_list_release(&cli->arrives);
 	text_list_release(&cli->headers);
 	text_list_release(&cli->programs);
+	text_list_release(&cli->setup);
 	text_list_release(&cli->keys);
 	text_list_release(&cli->key_values);
 	*cli = (struct cli){0};

@@ -136,6 +136,7 @@ static int check_read_project(struct check *c, const char *path, struct err *e)
 		if (!text_list_has(&r->ignored, p->databases.items[i]))
 			text_list_add(&r->databases, p->databases.items[i]);
 	text_list_copy(&r->ignored, &p->tools);
+	r->services = p->all_services;
 	r->nodes = p->first_broker ? 0 : REPLACE_USUAL_NODES;
 	if (!c->cli->count[OPTION_TRY_BOOTSTRAP])
 		return 0;
@@ -199,6 +200,7 @@ static int check_read_options(struct check *c, struct err *e)
 				    .key = cli->value[OPTION_KEY],
 				    .body = cli->value[OPTION_BODY],
 				    .arrives = cli->arrives,
+				    .setup = cli->setup,
 				    .id_from = cli->value[OPTION_ID_FROM],
 				    .has_slow_faults = cli->count[OPTION_SLOW_FAULTS] > 0,
 				    .is_exactly_once = cli->count[OPTION_EXACTLY_ONCE] >

@@ -68,6 +68,24 @@ static void check_add_cluster(const struct check_request *r, struct strbuf *out)
 	strbuf_addch(out, '\n');
 }
 
+static void check_add_setup(const struct check_request *r, struct strbuf *out)
+{
+	for (size_t i = 0; i < r->setup.len; i++) {
+		const char *text = r->setup.items[i];
+		size_t len = strcspn(text, ":");
+		char *service = xstrndup(text, len);
+		bool is_inside = text[len] && text_list_has(&r->services, service);
+
+		check_add_value(out, i ? "  - run: " : "setup:\n  - run: ",
+				is_inside ? text + len + 1 : text, "\n");
+		if (is_inside)
+			check_add_value(out, "    in: ", service, "\n");
+		free(service);
+	}
+	if (r->setup.len)
+		strbuf_addch(out, '\n');
+}
+
 /* ---- workloads ---- */
 
 /* "8080/orders" */
@@ -343,6 +361,7 @@ static int check_add_workloads(const struct check_request *r, struct strbuf *out
 int check_text_write(const struct check_request *r, struct strbuf *out, struct err *e)
 {
 	check_add_cluster(r, out);
+	check_add_setup(r, out);
 	if (check_refuse_options(r, e) < 0 || check_add_workloads(r, out, e) < 0)
 		return -1;
 	check_add_phases(r, out);

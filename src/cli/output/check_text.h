@@ -30,6 +30,8 @@ struct check_request {
 	struct pair_list headers;
 	/* the values of --arrives */
 	struct text_list arrives;
+	/* those of --setup, and the services that they may begin with */
+	struct text_list setup, services;
 	/* services, and the words of --skip */
 	struct text_list databases, ignored, skipped;
 	bool is_exactly_once, has_slow_faults;

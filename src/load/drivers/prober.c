@@ -223,12 +223,21 @@ static int64_t prober_await_port(struct prober *a)
 	return control_now(a->control) + CONNECTING_NS;
 }
 
+static void prober_await_setup(const struct prober *a)
+{
+	while (operation_is_of_application(a->plan->ask) &&
+	       atomic_load(&a->control->awaits_setup) &&
+	       !control_warmup_is_over(a->control))
+		control_sleep(a->control, INT64_MAX);
+}
+
 static void prober_warm_up(struct client *c)
 {
 	struct prober *a = c->data;
 	bool is_http = a->plan->ask == OPERATION_HTTP;
 	int64_t again = NEVER;
 
+	prober_await_setup(a);
 	if (is_http && c->member == 0 && plan_start_phase(a->control->plan) >= 0)
 		again = prober_await_port(a);
 	while (!control_warmup_is_over(a->control)) {

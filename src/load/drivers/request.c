@@ -1,6 +1,7 @@
 #include "load/drivers/request.h"
 
 #include "base/mem.h"
+#include "model/plan/setup_values.h"
 
 static void add_conn(struct request_client *a, const struct node *n)
 {
@@ -63,13 +64,22 @@ void request_client_close(struct request_client *a)
 	*a = (struct request_client){0};
 }
 
+char *request_fill(const struct request_client *a, const char *text)
+{
+	char *with_id = request_id_fill(text, &a->ids, a->seq);
+	char *filled = setup_values_fill(&a->control->setup_values, with_id);
+
+	free(with_id);
+	return filled;
+}
+
 struct pair_list request_headers(const struct request_client *a)
 {
 	const struct params *planned = &a->plan->headers;
 	struct pair_list all = {0};
 
 	for (size_t i = 0; i < planned->len; i++) {
-		char *value = request_id_fill(planned->item[i].text, &a->ids, a->seq);
+		char *value = request_fill(a, planned->item[i].text);
 
 		pair_list_set(&all, planned->item[i].name, value);
 		free(value);

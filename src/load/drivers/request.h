@@ -132,6 +132,8 @@ void request_new_client(struct request_client *a, int32_t partition, int64_t unt
 
 /* ---- request_http.c, request_command.c, request_record.c ---- */
 
+/* With the values of the set-up, and the id of the next request. Caller frees. NULL for NULL. */
+char *request_fill(const struct request_client *a, const char *text);
 /* Those of the plan, with the id of the next request. Caller releases. */
 struct pair_list request_headers(const struct request_client *a);
 

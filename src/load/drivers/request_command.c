@@ -28,7 +28,6 @@ struct request_command {
 void request_command_open(struct request_client *a)
 {
 	a->command = xcalloc(1, sizeof(*a->command));
-	a->command->env = command_environment_new(a->control->topology);
 }
 
 void request_command_close(struct request_client *a)
@@ -138,6 +137,10 @@ void request_command(struct request_client *a, int64_t until_ns,
 {
 	int ends[2];
 
+	if (!a->command->env)
+		a->command->env = command_environment_add(
+			command_environment_new(a->control->topology),
+			&a->control->setup_values);
 	strbuf_clear(&a->command->output);
 	if (os_pipe(ends) < 0) {
 		out->outcome = OUTCOME_REJECTED;

@@ -113,8 +113,8 @@ static void http_answer(const struct request_client *a, const struct web_respons
 static struct web_response http_send(const struct request_client *a, struct web_request q)
 {
 	struct pair_list filled = request_headers(a);
-	char *url = request_id_fill(a->plan->target, &a->ids, a->seq);
-	char *body = request_id_fill(a->plan->body, &a->ids, a->seq);
+	char *url = request_fill(a, a->plan->target);
+	char *body = request_fill(a, a->plan->body);
 	struct text_list headers = {0};
 	struct web_response r;
 
@@ -138,7 +138,7 @@ static struct web_response http_send(const struct request_client *a, struct web_
 
 static struct web_response http_try_port(struct request_client *a, struct web_request q)
 {
-	char *url = request_id_fill(a->plan->target, &a->ids, a->seq);
+	char *url = request_fill(a, a->plan->target);
 
 	q.url = url;
 	a->awaits_port = web_port_is_closed(&q);

@@ -58,8 +58,8 @@ static bool request_record_connect(struct request_client *a)
 /* Returns the error; 0: the record is on its way. */
 static int request_record_send(struct request_client *a)
 {
-	char *key = request_id_fill(a->plan->key, &a->ids, a->seq);
-	char *value = request_id_fill(a->plan->body, &a->ids, a->seq);
+	char *key = request_fill(a, a->plan->key);
+	char *value = request_fill(a, a->plan->body);
 	struct pair_list headers = request_headers(a);
 	struct krecord r = {.partition = -1,
 			    .key = key,

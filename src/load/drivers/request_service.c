@@ -1,9 +1,13 @@
 #include "load/drivers/request_service.h"
 
+#include "base/http_target.h"
 #include "base/mem.h"
 #include "docker/containers.h"
 #include "docker/local_network.h"
 #include "docker/own_container.h"
+#include "docker/web_client.h"
+
+#include <ctype.h>
 
 #define THIS_MACHINE "127.0.0.1"
 #define CHECK_NS     (5 * NS_PER_S)
@@ -180,4 +184,72 @@ int request_service_check(const struct topology *t, const struct node *n, int po
 void request_service_doubt(struct request_service *s)
 {
 	s->is_sure = false;
+}
+
+/* ---- for the user's commands ---- */
+
+static void service_add_variable(struct request_service *s, int port,
+				 struct pair_list *out)
+{
+	char *name = xasprintf("KCHAOS_ADDRESS_%s_%d", s->node->name, port);
+
+	for (char *c = name; *c; c++)
+		*c = (char)(isalnum((unsigned char)*c) ? toupper((unsigned char)*c)
+						       : '_');
+	free(s->address);
+	s->address = NULL;
+	s->is_sure = false;
+	s->port = port;
+	if (request_service_find(s, CHECK_NS))
+		pair_list_set(out, name, s->address);
+	free(name);
+}
+
+void request_service_variables(const struct topology *t, const struct node *n,
+			       struct pair_list *out)
+{
+	struct request_service *s = request_service_new(t, n, 0, NULL);
+	struct container_state state = {0};
+	struct err ignored = {0}; /* then it has no address */
+
+	if (connect_engine(s, CHECK_NS / NS_PER_MS) &&
+	    container_inspect(s->engine, n->container, &state, &ignored) == ENGINE_DONE)
+		for (size_t i = 0; i < state.n_ports; i++)
+			service_add_variable(s, state.ports[i].container_port, out);
+	container_state_release(&state);
+	request_service_free(s);
+}
+
+char *request_origin(const struct topology *t, const char *url)
+{
+	struct http_target to = {{0}, 0};
+	const struct node *n;
+	char *address, *origin;
+
+	if (http_target_parse(url, &to))
+		return NULL;
+	n = topology_any_by_name(t, to.host);
+	if (n) {
+		struct request_service *s = request_service_new(t, n, to.port, NULL);
+
+		address = xstrdup_or_null(request_service_find(s, CHECK_NS));
+		request_service_free(s);
+	} else {
+		address = join_address(to.host, to.port);
+	}
+	origin = address ? xasprintf("%.*s://%s", (int)strcspn(url, ":"), url, address)
+			 : NULL;
+	free(address);
+	return origin;
+}
+
+/* Without TLS: the certificate is not for this address. */
+bool request_origin_listens(const char *origin)
+{
+	char *url = xasprintf("http%s", origin + strcspn(origin, ":"));
+	bool listens = web_port_stays_open(&(struct web_request){
+		.method = "GET", .url = url, .timeout_ns = 700 * NS_PER_MS});
+
+	free(url);
+	return listens;
 }

@@ -1,6 +1,5 @@
 /*
  * request_service.h - the address of a service of the Compose file for connections of kchaos.
- * Private to load/.
  *
  * On the host, this is the published port, or else the address of the container. In a container
  * that shares a network with the service, it is the address there. Both may change when the service
@@ -34,6 +33,15 @@ void request_service_doubt(struct request_service *s);
 /* Before the load starts. Fails if the service runs, but there is no way to its port. */
 int request_service_check(const struct topology *t, const struct node *n, int port,
 			  struct err *e);
+
+/* Adds KCHAOS_ADDRESS_API_8080=127.0.0.1:32768 for each port that it declares, and that can be reached. */
+void request_service_variables(const struct topology *t, const struct node *n,
+			       struct pair_list *out);
+
+/* Scheme, host and port of the URL, as this machine reaches them. NULL: its service does not run. Caller frees. */
+char *request_origin(const struct topology *t, const char *url);
+/* Sends nothing, and takes up to a second. */
+bool request_origin_listens(const char *origin);
 
 struct container_state;
 

@@ -159,6 +159,11 @@ void plan_release(struct plan *p)
 		free(p->accepted[i].reason);
 	}
 	free(p->accepted);
+	for (size_t i = 0; i < p->n_setup; i++) {
+		free(p->setup[i].run);
+		free(p->setup[i].service);
+	}
+	free(p->setup);
 	free(p->ignored);
 	free(p->prefix);
 	replace_plan_release(&p->replace);

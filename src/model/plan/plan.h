@@ -327,6 +327,14 @@ struct accepted_finding {
 	char *reason;
 };
 
+/* A command of the user between the start and the first request. Not recorded. */
+struct setup_step {
+	char *run;
+	/* in whose container it runs; NULL: on this machine */
+	char *service;
+	int64_t timeout_ns;
+};
+
 enum node_command { NODE_STOP, NODE_KILL, NODE_START, NODE_COMMANDS };
 
 /* A cluster that is known only by its bootstrap servers. Not recorded. */
@@ -381,6 +389,8 @@ struct plan {
 	char *ignored;
 	struct accepted_finding *accepted;
 	size_t n_accepted;
+	struct setup_step *setup;
+	size_t n_setup;
 	struct topic_plan *topics;
 	size_t n_topics;
 	struct workload_plan *workloads;

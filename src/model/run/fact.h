@@ -48,6 +48,8 @@
 	  "у координатора группы {group} одна реплика, на {node}; пока {node} не работает, нельзя войти в группу и зафиксировать смещения") \
 	X(LEADS_NOTHING, "leads_nothing", "{node} leads no partition of this run, so its clients are not measured", \
 	  "{node} не лидер ни одной партиции прогона, поэтому его клиенты не измеряются") \
+	X(COLD_START, "cold_start", "{service} ended during the start, and is started again; its log says: {line}", \
+	  "{service} завершился при запуске и запущен снова; в его логе: {line}") \
 	/* notes for the account of what was checked */ \
 	X(TABLES_LISTED, "tables_listed", "the tables of {service} were listed", NULL) \
 	X(TABLE_WRITTEN, "table_written", "table {table} of database {database} in {service} was written to", NULL) \
