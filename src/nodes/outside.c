@@ -369,6 +369,11 @@ void outside_find(const struct compose *c, const struct plan *plan,
 		if (plan->workloads[i].kind == WORKLOAD_REQUEST &&
 		    plan->workloads[i].ask == OPERATION_COMMAND)
 			outside_scan_program(&x, &plan->workloads[i]);
+	for (size_t i = 0; i < plan->n_setup; i++)
+		if (!plan->setup[i].service)
+			outside_scan_program(&x, &(struct workload_plan){
+							 .name = (char[]){"setup"},
+							 .target = plan->setup[i].run});
 	for (const struct service *s = c->services; s < c->services + c->n_services; s++)
 		if (!s->left_out && !s->replica_of && !outside_is_broker(c, s))
 			outside_scan_service(&x, s);
