@@ -7,6 +7,7 @@
 #include <ctype.h>
 #include <limits.h>
 #include <pthread.h>
+#include <stdatomic.h>
 
 enum {
 	WORD_MIN = 4,      /* a shorter word is masked only in the output of commands */
@@ -30,6 +31,18 @@ static struct {
 	struct trie_node *nodes;
 	size_t len;
 } trie = {.lock = PTHREAD_MUTEX_INITIALIZER};
+
+static atomic_bool are_more_secrets_expected;
+
+void secret_expect_more(bool does)
+{
+	atomic_store(&are_more_secrets_expected, does);
+}
+
+bool secret_expects_more(void)
+{
+	return atomic_load(&are_more_secrets_expected);
+}
 
 static uint32_t trie_step(uint32_t from, char byte)
 {

@@ -38,6 +38,9 @@ void secret_add(const char *value, const char *written);
 void secret_exempt(const char *value);
 bool secret_is_exempt(const char *value);
 void secret_forget_all(void);
+/* While more values are expected, the logs of services are held back, because they may have them already. */
+void secret_expect_more(bool does);
+bool secret_expects_more(void);
 
 /* The text before its variables were expanded; a copy of `text` if it had none. */
 char *secret_as_written(const char *text);

@@ -20,6 +20,9 @@ struct service_log {
 	struct held_line held[SERVICE_LOG_LAST_LINES];
 	/* Lines since the last flush, including those that were overwritten. */
 	size_t n_held;
+	/* Lines that wait while secret_expects_more(). */
+	struct held_line *early;
+	size_t n_early, early_bytes;
 };
 
 struct service_log *service_log_new(struct stream *to)
@@ -48,12 +51,33 @@ static void service_log_write(struct service_log *l, int64_t at_ns, bool is_stde
 	free(masked);
 }
 
+static void service_log_write_early(struct service_log *l)
+{
+	for (size_t i = 0; i < l->n_early; i++) {
+		service_log_write(l, l->early[i].at_ns, l->early[i].is_stderr,
+				  l->early[i].text);
+		free(l->early[i].text);
+	}
+	free(l->early);
+	l->early = NULL;
+	l->n_early = l->early_bytes = 0;
+}
+
 void service_log_add(struct service_log *l, int64_t at_ns, bool is_stderr,
 		     const char *text)
 {
 	struct held_line *slot = &l->held[l->n_held % SERVICE_LOG_LAST_LINES];
+	bool is_early = secret_expects_more();
 
-	if (l->bytes < l->limit) {
+	if (is_early && l->early_bytes < l->limit) {
+		*GROW(l->early, l->n_early) = (struct held_line){at_ns, is_stderr,
+								 xstrdup(text)};
+		l->early_bytes += STAMP_BYTES + strlen(text);
+		return;
+	}
+	if (!is_early && l->n_early)
+		service_log_flush(l);
+	if (!is_early && l->bytes < l->limit) {
 		service_log_write(l, at_ns, is_stderr, text);
 		return;
 	}
@@ -70,12 +94,13 @@ static void service_log_note_gap(struct service_log *l, size_t lines)
 	free(note);
 }
 
-void service_log_flush(struct service_log *l)
+static void service_log_write_held(struct service_log *l)
 {
 	size_t first;
 
 	if (!l)
 		return;
+	service_log_write_early(l);
 	first = l->n_held > SERVICE_LOG_LAST_LINES ? l->n_held - SERVICE_LOG_LAST_LINES
 						   : 0;
 	if (first)
@@ -90,8 +115,14 @@ void service_log_flush(struct service_log *l)
 	l->n_held = 0;
 }
 
+void service_log_flush(struct service_log *l)
+{
+	if (!secret_expects_more())
+		service_log_write_held(l);
+}
+
 void service_log_free(struct service_log *l)
 {
-	service_log_flush(l);
+	service_log_write_held(l);
 	free(l);
 }

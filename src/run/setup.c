@@ -6,6 +6,7 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/strbuf.h"
 #include "compose/redact.h"
 #include "fault/heal.h"
@@ -304,6 +305,7 @@ static int setup_load(struct running_scenario *r, struct err *e)
 
 static int setup_cluster_and_load(struct running_scenario *r, struct err *e)
 {
+	secret_expect_more(r->plan->n_setup > 0);
 	running_allow_restarts(r);
 	if (service_watch_require(&r->services, e) < 0 || setup_cluster(r, e) < 0)
 		return -1;

@@ -3,6 +3,7 @@
 
 #include "base/http_target.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "fault/host.h"
 #include "load/drivers/request_service.h"
 #include "model/plan/setup_values.h"
@@ -191,6 +192,7 @@ int running_user_setup(struct running_scenario *r, struct err *e)
 		rc = step_run(r, i, &values, e);
 		running_allow_restarts(r);
 	}
+	secret_expect_more(false);
 	for (size_t i = 0; rc == 0 && i < r->plan->n_workloads; i++)
 		rc = setup_values_check(&values, &r->plan->workloads[i], e);
 	if (rc == 0) {
