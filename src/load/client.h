@@ -111,6 +111,8 @@ struct client_team {
 	atomic_uint_fast32_t next_seq;
 	/* requests: one was served */
 	atomic_bool is_answered;
+	/* requests: what the first client has opened for all; main thread */
+	struct request_pipe *pipe;
 };
 
 struct burst_request {

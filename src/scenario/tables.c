@@ -280,6 +280,8 @@ const struct field request_fields[] = {
 	 "for http: status codes of a successful request, such as 200 or 200-399"},
 	{"command", FIELD_TEXT, 0, NULL, NULL,
 	 "for command: run by sh on this machine; exit code 0 means success"},
+	{"stdin", FIELD_CHOICE, 0, NULL, "id|uuid|number",
+	 "for command: one process reads such ids, and prints `ID ok` or `ID failed`"},
 	{"contains", FIELD_TEXT, 0, NULL, NULL,
 	 "for http and command: text that a successful response contains"},
 	{"arrives", FIELD_LIST, 0, NULL, NULL,

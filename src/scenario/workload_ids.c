@@ -78,6 +78,23 @@ static void request_find_id_form(struct build *b, const struct ynode *map,
 	}
 }
 
+static void request_read_stdin(struct build *b, const struct ynode *map,
+			       const struct params *p, struct workload_plan *w)
+{
+	const char *form = params_text(p, "stdin", NULL);
+
+	if (!form || w->ask != OPERATION_COMMAND)
+		return;
+	if (w->id_form != ID_NONE || w->contains)
+		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "stdin"),
+			     "with 'stdin', one process gets all requests; remove %s",
+			     w->contains ? "'contains'" : id_placeholder(w->id_form));
+	w->reads_ids = true;
+	w->id_form = strcmp(form, "uuid") == 0     ? ID_UUID
+		     : strcmp(form, "number") == 0 ? ID_NUMBER
+						   : ID_TEXT;
+}
+
 /* ---- stages ---- */
 
 static void stage_check_target(struct build *b, const struct ynode *at,
@@ -269,6 +286,7 @@ void read_request_ids(struct build *b, const struct ynode *map, const struct par
 
 	request_read_headers(b, ynode_get(map, "headers"), w);
 	request_find_id_form(b, map, w);
+	request_read_stdin(b, map, p, w);
 	request_read_path(b, map, p, w);
 	drain = drain ? drain : ynode_key(map, "drain_timeout");
 	drain = drain ? drain : ynode_key(map, "dead_letters");

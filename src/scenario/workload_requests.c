@@ -86,6 +86,7 @@ static const struct {
 	{"key", "record"},
 	{"status", "http"},
 	{"command", "command"},
+	{"stdin", "command"},
 	{"contains", "http command"},
 	{"headers", "http record"},
 	{"arrives", "http command record"},

@@ -43,6 +43,7 @@
 	X(URL, "url", 0, "URL", "send requests to this URL of the application")                               \
 	X(TOPIC, "topic", 0, "NAME",                                                                          \
 	  "instead of requests: write records into this topic")                                               \
+	X(SEND, "send", 0, "COMMAND", "send the ids with your own command")                                   \
 	X(SETUP, "setup", 0, "COMMAND",                                                                       \
 	  "run before the first request; also SERVICE:COMMAND")                                               \
 	X(METHOD, "method", 0, "M", "HTTP method (default GET, or POST with a body)")                         \

@@ -46,6 +46,7 @@ static const struct command_usage command_usages[] = {
 	 .groups = {{"what to send",
 		     {{OPTION_URL, NULL},
 		      {OPTION_TOPIC, NULL},
+		      {OPTION_SEND, NULL},
 		      {OPTION_BODY, NULL},
 		      {OPTION_METHOD, NULL},
 		      {OPTION_HEADER, NULL},

@@ -112,7 +112,7 @@ static int check_require_application(const struct check *c, const char *path,
 		&none, CODE_NOTHING_TO_CHECK,
 		"'%s' has only Kafka, its tools and databases; name the command that starts your application: 'kchaos check -- COMMAND'",
 		path);
-	if (r->url || r->topic) {
+	if (r->url || r->topic || r->send) {
 		log_warning(none.code, "check",
 			    "%s; going on, in case you start it yourself", none.msg);
 		return 0;
@@ -196,6 +196,7 @@ static int check_read_options(struct check *c, struct err *e)
 				    .kafka = cli->value[OPTION_KAFKA],
 				    .url = cli->value[OPTION_URL],
 				    .topic = cli->value[OPTION_TOPIC],
+				    .send = cli->value[OPTION_SEND],
 				    .method = c->method,
 				    .key = cli->value[OPTION_KEY],
 				    .body = cli->value[OPTION_BODY],

@@ -127,7 +127,7 @@ static int check_add_stage(const char *place, struct strbuf *out, struct err *e)
 
 static bool check_has_id(const struct check_request *r)
 {
-	bool has = r->id_from != NULL;
+	bool has = r->id_from || r->send;
 
 	for (enum id_form form = ID_TEXT; form <= ID_NUMBER; form++) {
 		has |= text_has_placeholder(r->url, form) ||
@@ -144,7 +144,7 @@ bool check_finds_path(const struct check_request *r)
 	for (size_t i = 0; i < r->arrives.len; i++)
 		if (r->topic || str_starts(r->arrives.items[i], "topic:"))
 			return false;
-	return (r->url || r->topic) && check_has_id(r);
+	return (r->url || r->topic || r->send) && check_has_id(r);
 }
 
 char *check_capitals(const char *text)
@@ -255,10 +255,21 @@ static int check_add_path(const struct check_request *r, struct strbuf *out,
 	return 0;
 }
 
+static void check_add_sender(const char *command, struct strbuf *out)
+{
+	check_add_value(out, "  users:\n    ask: command\n    command: ", command, "\n");
+	for (enum id_form form = ID_TEXT; form <= ID_NUMBER; form++)
+		if (text_has_placeholder(command, form))
+			return;
+	strbuf_addstr(out, "    stdin: id   # or uuid, or number\n");
+}
+
 static int check_add_requests(const struct check_request *r, struct strbuf *out,
 			      struct err *e)
 {
-	if (r->url)
+	if (r->send)
+		check_add_sender(r->send, out);
+	else if (r->url)
 		check_add_value(out, "  users:\n    ask: http\n    url: ", r->url, "\n");
 	else
 		check_add_value(out, "  users:\n    ask: record\n    topic: ", r->topic,
@@ -284,12 +295,16 @@ static int check_refuse_options(const struct check_request *r, struct err *e)
 			   : r->headers.len ? "header"
 					    : NULL;
 
+	if (r->send && (r->url || r->topic || r->body || r->headers.len))
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"the command of '--send' makes the requests itself: leave out '--url', '--topic', '--body' and '--header'");
 	if (r->url && r->topic)
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
 			"give either '--url' or '--topic'; the topic behind a URL is '--arrives topic:%.100s'",
 			r->topic);
-	if (lone && !r->url && !r->topic)
+	if (lone && !r->url && !r->topic && !r->send)
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
 			"option '--%s' is about requests: say with '--url' or '--topic' where they go",
@@ -335,7 +350,7 @@ static void check_name_program(const struct text_list *commands, struct text_lis
 static int check_add_workloads(const struct check_request *r, struct strbuf *out,
 			       struct err *e)
 {
-	bool sends = r->url || r->topic;
+	bool sends = r->url || r->topic || r->send;
 	struct text_list names = {0};
 
 	if (!sends && !r->commands.len)
@@ -371,7 +386,7 @@ int check_text_write(const struct check_request *r, struct strbuf *out, struct e
 		"  - recovered: all    # no client stays away, and no service crashes\n"
 		"  - lost: 0\n"
 		"  - duplicated: 0     # remove it if the readers of your records skip repetitions\n");
-	if (r->url && !r->id_from &&
+	if ((r->url || r->send) && !r->id_from &&
 	    (r->arrives.len ? r->arrives.len > 1 : check_has_id(r) && r->databases.len))
 		strbuf_addstr(
 			out,

@@ -24,7 +24,7 @@ struct check_request {
 	const char *image, *client_config, *profiles, *kafka;
 	/* for /bin/sh */
 	struct text_list commands;
-	const char *url, *topic, *method, *key, *body;
+	const char *url, *topic, *send, *method, *key, *body;
 	/* the file that `body` is from; the scenario has only this name */
 	const char *body_file;
 	struct pair_list headers;

@@ -27,6 +27,8 @@ enum { MOST_TURNS = 16 };
  * may pass with the application's start ends the run. */
 #define REFUSED_NS (3 * NS_PER_S)
 #define FAILING_NS (30 * NS_PER_S)
+/* A command may fail for as long as the application starts. */
+#define COMMAND_FAILING_NS (120 * NS_PER_S)
 
 /* Many applications open their port first, and connect to Kafka in this time. Some die of an earlier request. */
 #define CONNECTING_NS (2 * NS_PER_S)
@@ -43,7 +45,7 @@ struct prober {
 	/* number and due time of its next request; NEVER: the load has not begun */
 	int64_t next, due_ns;
 	int64_t given_up;
-	/* http, in the warm-up: the last error, since when it is the same, and whether it was reported */
+	/* http, command, in the warm-up: the last error, since when it is the same, and whether it was reported */
 	int error;
 	int64_t error_since_ns;
 	bool is_error_reported;
@@ -203,6 +205,61 @@ static void prober_note_refusal(struct prober *a, const struct request_result *a
 	}
 }
 
+static void prober_note_failed_command(struct prober *a,
+				       const struct request_result *answer)
+{
+	enum { NOT_EXECUTABLE = ERROR_EXIT_CODES + 126, NOT_FOUND };
+	struct client *c = a->client;
+	struct err e = {0};
+	int64_t lasted_ns;
+
+	if (!a->error)
+		a->error_since_ns = answer->done_ns;
+	a->error = answer->error;
+	lasted_ns = answer->done_ns - a->error_since_ns;
+	if (!a->error || lasted_ns < REFUSED_NS || atomic_load(&c->has_died))
+		return;
+	(void)err_set(
+		&e, CODE_REQUEST_REFUSED,
+		"the command of workload '%s' gets no request through (%s); its output ends with '%s'; it must %s",
+		a->plan->name,
+		a->error == CLIENT_ERR_TIMED_OUT ? "no answer" : "it fails",
+		strbuf_text(&a->ask.refusal),
+		a->plan->reads_ids ? "read an id a line, and print and flush 'ID ok'"
+				   : "end with exit code 0");
+	if (a->error == NOT_EXECUTABLE || a->error == NOT_FOUND ||
+	    lasted_ns >= COMMAND_FAILING_NS) {
+		c->end = e;
+		atomic_store(&c->has_died, true);
+	} else if (!a->is_error_reported) {
+		log_warning(e.code, "load",
+			    "%s; waiting, in case the application is still starting",
+			    e.msg);
+		a->is_error_reported = true;
+	}
+}
+
+static bool prober_starts_with_command(const struct prober *a)
+{
+	return a->plan->ask == OPERATION_COMMAND &&
+	       (a->plan->reads_ids || plan_start_phase(a->control->plan) >= 0);
+}
+
+static void prober_note_warm_answer(struct prober *a, const struct request_result *answer)
+{
+	if (a->plan->ask == OPERATION_HTTP)
+		prober_note_refusal(a, answer);
+	else if (prober_starts_with_command(a))
+		prober_note_failed_command(a, answer);
+}
+
+/* An application that starts gets the requests of one client only; the others follow at the usual rate. */
+static bool prober_is_held(const struct prober *a)
+{
+	return (a->plan->ask == OPERATION_HTTP || prober_starts_with_command(a)) &&
+	       a->client->member > 0 && !atomic_load(&a->client->team->is_answered);
+}
+
 /* Sends no request. Returns when the first one is due. */
 static int64_t prober_await_port(struct prober *a)
 {
@@ -243,12 +300,9 @@ static void prober_warm_up(struct client *c)
 	while (!control_warmup_is_over(a->control)) {
 		int64_t now = control_now(a->control);
 		int cold = atomic_load(&c->cold);
-		/* An application that starts gets the requests of one client only; the others follow at the usual rate. */
-		bool is_held = is_http && c->member > 0 &&
-			       !atomic_load(&c->team->is_answered);
 		struct request_result answer;
 
-		if (is_held)
+		if (prober_is_held(a))
 			again = now + c->member * (a->plan->every_ns < WARM_AGAIN_NS
 							   ? a->plan->every_ns
 							   : WARM_AGAIN_NS);
@@ -258,8 +312,7 @@ static void prober_warm_up(struct client *c)
 		}
 		again = now + WARM_AGAIN_NS;
 		answer = prober_send_request(a, a->parts - cold, now, true);
-		if (is_http)
-			prober_note_refusal(a, &answer);
+		prober_note_warm_answer(a, &answer);
 		if (answer.outcome != OUTCOME_ACKED)
 			continue;
 		atomic_store(&c->team->is_answered, true);
@@ -330,6 +383,9 @@ static int prober_open(struct client *c, struct err *e)
 	request_client_open(&a->ask, c->control, c->plan, a->place);
 	a->ask.ids = (struct id_series){c->plan->id_form, c->control->run_id,
 					(size_t)(c->plan - c->control->plan->workloads)};
+	if (c->plan->reads_ids && request_pipe_open(&a->ask, c->team->pipe, e) < 0)
+		return -1;
+	c->team->pipe = a->ask.pipe;
 	return 0;
 }
 

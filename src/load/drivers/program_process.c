@@ -21,12 +21,16 @@ static const char GUARD_SCRIPT[] =
 	"trap '' HUP INT TERM; read -r session || exit; read -r never; ";
 static const char START_SCRIPT[] = "echo $$ >&0; exec </dev/null; "
 				   "CDPATH= cd -- \"$1\" && exec /bin/sh -c \"$2\"";
+/* The pipe for its input comes as the standard error. */
+static const char START_READER_SCRIPT[] =
+	"echo $$ >&0; exec <&2 2>&1; "
+	"CDPATH= cd -- \"$1\" && exec /bin/sh -c \"$2\"";
 
 struct program_process {
 	/* 0: not started */
 	pid_t pid, guard;
 	/* -1: closed */
-	int to_guard, output;
+	int to_guard, output, input[2];
 	bool has_ended, is_gone;
 	int exit_code;
 	struct strbuf line;
@@ -61,15 +65,15 @@ static int program_spawn(struct program_process *p, const struct program_spec *s
 			 int out)
 {
 	char shell[] = "/bin/sh", option[] = "-c", name[] = "sh";
-	char *script = xstrdup(START_SCRIPT), *dir = xstrdup(spec->dir),
-	     *command = xstrdup(spec->command);
+	char *script = xstrdup(spec->has_input ? START_READER_SCRIPT : START_SCRIPT),
+	     *dir = xstrdup(spec->dir), *command = xstrdup(spec->command);
 	char *argv[] = {shell, option, script, name, dir, command, NULL};
 	int rc = spawn_child(&(struct spawn){.program = shell,
 					     .argv = argv,
 					     .env = spec->env,
 					     .in = p->to_guard,
 					     .out = out,
-					     .err = out,
+					     .err = spec->has_input ? p->input[0] : out,
 					     .own_session = true},
 			     &p->pid);
 
@@ -117,6 +121,9 @@ static int program_launch(struct program_process *p, const struct program_spec *
 	(void)close(ends[0]);
 	if (rc != 0)
 		return rc;
+	if (spec->has_input &&
+	    (os_pipe(p->input) < 0 || fcntl(p->input[1], F_SETFL, O_NONBLOCK) < 0))
+		return errno;
 	if ((!spec->has_terminal || program_open_terminal(ends) < 0) && os_pipe(ends) < 0)
 		return errno;
 	p->output = ends[0];
@@ -134,6 +141,7 @@ struct program_process *program_process_start(const struct program_spec *spec,
 
 	*p = (struct program_process){.to_guard = -1,
 				      .output = -1,
+				      .input = {-1, -1},
 				      .line = STRBUF_INIT,
 				      .on_line = spec->on_line,
 				      .arg = spec->arg};
@@ -194,6 +202,11 @@ bool program_process_poll(struct program_process *p, int timeout_ms)
 	return !p->has_ended;
 }
 
+bool program_process_write(const struct program_process *p, const char *text)
+{
+	return write(p->input[1], text, strlen(text)) > 0;
+}
+
 int program_process_session(const struct program_process *p)
 {
 	return p->pid;
@@ -233,6 +246,9 @@ int program_process_free(struct program_process *p)
 		(void)close(p->output);
 	if (p->to_guard >= 0)
 		(void)close(p->to_guard);
+	for (size_t i = 0; i < ARRAY_LEN(p->input); i++)
+		if (p->input[i] >= 0)
+			(void)close(p->input[i]);
 	exit_code = p->exit_code;
 	strbuf_release(&p->line);
 	free(p);

@@ -26,6 +26,8 @@ struct program_spec {
 	void *arg;
 	/* Its outputs are a terminal instead of a pipe, if the system has one to give. */
 	bool has_terminal;
+	/* Its standard input is a pipe, for program_process_write(). */
+	bool has_input;
 };
 
 struct program_process;
@@ -34,6 +36,9 @@ struct program_process *program_process_start(const struct program_spec *spec,
 
 /* Reports output, and waits up to `timeout_ms` for some. False: the command has ended. */
 bool program_process_poll(struct program_process *p, int timeout_ms);
+
+/* A short text, whole or not at all. Never waits, and may be called during a poll. */
+bool program_process_write(const struct program_process *p, const char *text);
 
 /* After that: have the processes that it started ended, too? */
 bool program_process_is_gone(struct program_process *p);

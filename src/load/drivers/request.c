@@ -57,6 +57,7 @@ void request_client_close(struct request_client *a)
 		kconn_release(&a->conns[i]);
 	request_http_close(a);
 	request_command_close(a);
+	request_pipe_close(a);
 	request_record_close(a);
 	strbuf_release(&a->refusal);
 	free(a->conns);
@@ -172,6 +173,8 @@ void request_run(struct request_client *a, int32_t partition, int64_t until_ns,
 		request_group(a, until_ns, out);
 	else if (a->plan->ask == OPERATION_HTTP)
 		request_http(a, until_ns, out);
+	else if (a->pipe)
+		request_pipe(a, until_ns, out);
 	else if (a->plan->ask == OPERATION_COMMAND)
 		request_command(a, until_ns, out);
 	else if (a->plan->ask == OPERATION_RECORD)

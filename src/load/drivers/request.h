@@ -67,7 +67,9 @@ struct request_client {
 	struct request_http *http;       /* NULL: another kind */
 	struct request_command *command; /* NULL: another kind */
 	struct request_record *record;   /* NULL: another kind */
-	/* http, in the warm-up: the start of the last response that was not the expected one */
+	/* command with `stdin`: that of its workload */
+	struct request_pipe *pipe;
+	/* http, command, in the warm-up: of the last response or output that was not the expected one */
 	struct strbuf refusal;
 	/* http: a request only connects, and fails. The first one that finds the port open clears this. */
 	bool awaits_port;
@@ -149,6 +151,15 @@ void request_command_open(struct request_client *a);
 void request_command_close(struct request_client *a);
 void request_command(struct request_client *a, int64_t until_ns,
 		     struct request_result *out);
+
+/* request_pipe.c: the one process of a command with `stdin`. `shared`: that of another client of the workload, or NULL.
+ * The first request starts the process, and it ends with the last client. */
+int request_pipe_open(struct request_client *a, struct request_pipe *shared,
+		      struct err *e);
+void request_pipe_close(struct request_client *a);
+void request_pipe(struct request_client *a, int64_t until_ns, struct request_result *out);
+/* Sets a->refusal to the last message of a command's output. */
+void request_keep_output(struct request_client *a, const char *output);
 
 void request_record_close(struct request_client *a);
 void request_record(struct request_client *a, int64_t until_ns,

@@ -5,10 +5,13 @@
  */
 #include "base/mem.h"
 #include "base/os.h"
+#include "base/secret.h"
 #include "base/spawn.h"
+#include "base/utf8.h"
 #include "load/drivers/request.h"
 #include "model/cluster/command_environment.h"
 #include "model/kafka/kafka_error.h"
+#include "model/kafka/log_cause.h"
 #include "model/kafka/operation.h"
 
 #include <errno.h>
@@ -132,6 +135,19 @@ static void request_command_run(struct request_client *a, const int ends[2],
 		out->error = request_must_end(a) ? 0 : CLIENT_ERR_TIMED_OUT;
 }
 
+void request_keep_output(struct request_client *a, const char *output)
+{
+	enum { SHOWN_CHARS = 200 };
+	char *masked = secret_mask_output(output);
+	const char *last = log_last_message(masked);
+	char *line = xstrndup(last, strcspn(last, "\r\n"));
+
+	strbuf_clear(&a->refusal);
+	utf8_add_escaped(&a->refusal, line, SHOWN_CHARS);
+	free(line);
+	free(masked);
+}
+
 void request_command(struct request_client *a, int64_t until_ns,
 		     struct request_result *out)
 {
@@ -149,4 +165,6 @@ void request_command(struct request_client *a, int64_t until_ns,
 	}
 	request_command_run(a, ends, until_ns, out);
 	(void)close(ends[0]); /* was read only */
+	if (out->error && !control_warmup_is_over(a->control))
+		request_keep_output(a, strbuf_text(&a->command->output));
 }

@@ -208,6 +208,8 @@ struct workload_plan {
 	bool fresh;         /* a stale response counts as an error */
 	/* The run adds topics and tables to `arrives`, before its first fault. */
 	bool finds_path;
+	/* command: one process gets all ids on its standard input; not recorded */
+	bool reads_ids;
 	/* The scenario has `dead_letters`, so no other place counts as such. */
 	bool names_dead_letters;
 	/* http, command: the placeholder in the request */
