@@ -90,6 +90,8 @@ void find_buffered_requests(const struct findings *f, const struct records *reco
 	const struct plan *plan = &f->run->header.plan;
 
 	for (size_t i = 0; i < plan->n_workloads && !a->buffered.en; i++)
-		if (workload_operation(&plan->workloads[i]) == OPERATION_HTTP)
+		if (workload_operation(&plan->workloads[i]) == OPERATION_HTTP ||
+		    (plan->workloads[i].ask == OPERATION_COMMAND &&
+		     plan_start_phase(plan) >= 0))
 			workload_judge_buffering(f, i, &records[i], a);
 }

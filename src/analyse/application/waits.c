@@ -38,6 +38,8 @@ struct subject_replay {
 struct wait_replay {
 	const struct findings *f;
 	int64_t first_action_ns, end_ns;
+	/* of MARK_RESUMED; NEVER: none */
+	int64_t resumed_ns;
 	struct watched *now;
 	/* when the producers had been stopped; NULL: not yet */
 	struct watched *written;
@@ -72,6 +74,12 @@ static struct subject_replay *replay_subject(struct wait_replay *r, const char *
 	return &r->subjects[r->len - 1];
 }
 
+static bool wait_is_of_rehearsal(const struct wait_replay *r, struct span wait)
+{
+	return r->resumed_ns != NEVER && wait.from_ns < r->resumed_ns &&
+	       wait.to_ns < r->first_action_ns;
+}
+
 static void subject_add_wait(const struct wait_replay *r, struct watch_finding *w,
 			     struct span begin, struct span end, bool is_open)
 {
@@ -82,14 +90,15 @@ static void subject_add_wait(const struct wait_replay *r, struct watch_finding *
 			   .action = -1};
 
 	s.to_earliest_ns = ns_max(s.from_latest_ns, end.from_ns);
-	if (span_ns(outage_possible(&s)) >= WAIT_KEPT_NS)
+	if (span_ns(outage_possible(&s)) >= WAIT_KEPT_NS &&
+	    (is_open || !wait_is_of_rehearsal(r, outage_possible(&s))))
 		*GROW(w->waits, w->n_waits) = s;
 }
 
 static void subject_add_usual(const struct wait_replay *r, struct watch_finding *w,
 			      struct span wait)
 {
-	if (wait.to_ns < r->first_action_ns)
+	if (wait.to_ns < r->first_action_ns && !wait_is_of_rehearsal(r, wait))
 		w->usual_ns = ns_max(w->usual_ns, span_ns(wait));
 }
 
@@ -405,6 +414,7 @@ void find_waits(struct findings *f)
 	struct wait_replay r = {
 		.f = f,
 		.first_action_ns = f->n_actions ? f->actions[0].requested_ns : INT64_MAX,
+		.resumed_ns = run_mark_ns(f, MARK_RESUMED),
 		.end_ns = read_ns == NEVER ? f->end_ns : read_ns};
 
 	for (size_t i = 0; i < t->len && t->at[i].at_ns <= r.end_ns; i++)

@@ -3,6 +3,7 @@
 #include "analyse/common/faults.h"
 #include "base/mem.h"
 #include "base/sort.h"
+#include "model/plan/program.h"
 
 /* A client's last success may be a little before or after the fault that stops it. */
 #define PAUSE_FAULT_SLACK_NS (500 * NS_PER_MS)
@@ -58,6 +59,17 @@ static void activities_collect(struct captured_run *run, struct activity *all)
 	}
 }
 
+/* Else the client would pass for one that may be idle for so long. */
+static bool pause_is_of_rehearsal(const struct findings *f, struct span gap)
+{
+	int64_t resumed_ns = gap.to_ns < (f->n_actions ? f->actions[0].requested_ns
+						       : f->end_ns)
+				     ? run_mark_ns(f, MARK_RESUMED)
+				     : NEVER;
+
+	return resumed_ns != NEVER && gap.from_ns < resumed_ns;
+}
+
 static void client_find_pauses(const struct captured_run *run, struct captured_client *c,
 			       const struct activity *a, bool is_of_fetches)
 {
@@ -75,7 +87,8 @@ static void client_find_pauses(const struct captured_run *run, struct captured_c
 						      PAUSE_FAULT_SLACK_NS};
 
 		if (gap.to_ns - gap.from_ns < CLIENT_PAUSE_LEAST_NS ||
-		    gap.to_ns <= run->f->begin_ns || gap.from_ns >= run->f->end_ns)
+		    gap.to_ns <= run->f->begin_ns || gap.from_ns >= run->f->end_ns ||
+		    pause_is_of_rehearsal(run->f, gap))
 			continue;
 		*GROW(c->pauses, c->n_pauses) = (struct client_pause){
 			.is_of_fetches = is_of_fetches,

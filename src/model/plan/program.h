@@ -17,6 +17,9 @@
 #define MARK_WRITTEN  "producers stopped"
 #define MARK_READ     "stopping consumers"
 
+/* A RUN event before the first fault: the requests had paused for a slow reader. Earlier waits are kchaos' doing. */
+#define MARK_RESUMED "requests resumed"
+
 static inline bool program_is_service(const struct workload_plan *w)
 {
 	return w->client && strcmp(w->client, CLIENT_SERVICE) == 0;
