@@ -303,6 +303,7 @@ enum code_kind {
 	X(REQUEST_REFUSED, 716, ENVIRONMENT, "the application refuses the requests")         \
 	X(NOTHING_TO_CHECK, 717, USAGE, "the project has no application")                    \
 	X(SETUP_FAILED, 718, ENVIRONMENT, "the set-up failed")                               \
+	X(REHEARSAL_FAILED, 719, ENVIRONMENT, "the rehearsal failed")                        \
 	X(CLIENT_SECURITY, 720, USAGE,                                                       \
 	  "the client properties for a secured cluster are invalid")                         \
 	X(KEYSTORE, 721, USAGE, "certificates or keys cannot be read from the keystore")     \

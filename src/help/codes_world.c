@@ -269,6 +269,7 @@ const struct code_advice advice_world[] = {
 	 "The Compose file has only Kafka, its tools and databases, and `kchaos check` was given no program.",
 	 "Name the command that starts the application: `kchaos check -- COMMAND`, or `--program COMMAND` for each of several. A service with a profile needs `--profile`."},
 {CODE_SETUP_FAILED, "A command failed, or printed no value for a `{{NAME}}`.", "Correct it, and try it with `kchaos check --rehearse`."},
+{CODE_REHEARSAL_FAILED, "The requests did not reach Kafka, or the application did not start.", "Read its logs in the run directory."},
 	{CODE_NOT_READ,
 	 "No broker provided the offsets of a partition.",
 	 "Make sure that the brokers run at the end of the run; records that were not read count as unverified, not as lost."},

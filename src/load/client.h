@@ -111,6 +111,8 @@ struct client_team {
 	atomic_uint_fast32_t next_seq;
 	/* requests: one was served */
 	atomic_bool is_answered;
+	/* requests: see load_set_interval(); the second is written last, and is 0 before the first change */
+	atomic_int_fast64_t every_ns, every_since_ns;
 	/* requests: what the first client has opened for all; main thread */
 	struct request_pipe *pipe;
 };

@@ -154,6 +154,14 @@ void load_begin(struct load *l, int64_t at_ns)
 	atomic_store(&l->control.begin_ns, at_ns);
 }
 
+void load_set_interval(struct load *l, size_t index, int64_t every_ns)
+{
+	struct client_team *team = &l->running[index].team;
+
+	atomic_store(&team->every_ns, every_ns);
+	atomic_store(&team->every_since_ns, control_now(&l->control) + 50 * NS_PER_MS);
+}
+
 void load_enter_phase(struct load *l, int phase)
 {
 	atomic_store(&l->control.phase, phase);

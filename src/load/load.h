@@ -79,6 +79,9 @@ int load_warm(struct load *load, int64_t until_ns, struct err *e);
 /* Record n of a workload is due at at_ns + n / rate. Give the threads 50 ms to notice. */
 void load_begin(struct load *load, int64_t at_ns);
 
+/* The requests of workload `index` get a new schedule, which begins now. 0: none is due until the next call. */
+void load_set_interval(struct load *load, size_t index, int64_t every_ns);
+
 /* Phase `phase` has begun: workloads without a schedule may wait for it. */
 void load_enter_phase(struct load *load, int phase);
 

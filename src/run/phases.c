@@ -401,7 +401,7 @@ static int phase_run(struct running_scenario *r, int phase, struct err *e)
 	atomic_store(&r->signals.may_end_phase, false);
 	atomic_store(&r->signals.has_ended_phase, false);
 	if (rc == 0)
-		rc = running_find_paths(r, phase, e);
+		rc = running_end_rehearsal(r, why, e);
 	if (rc < 0)
 		why = e->code == CODE_CLUSTER_REMOVED ? FACT_CLUSTER_REMOVED
 						      : FACT_INTERRUPTED;
@@ -428,6 +428,8 @@ int running_check_actions(struct running_scenario *r, struct err *e)
 
 int running_phases(struct running_scenario *r, struct err *e)
 {
+	int n = r->opts->rehearses ? plan_start_phase(r->plan) + 1
+				   : (int)r->plan->n_phases;
 	int rc = 0;
 
 	r->timed = (struct timed){.cluster = r->cluster,
@@ -439,7 +441,7 @@ int running_phases(struct running_scenario *r, struct err *e)
 				  .change_clients = phase_change_clients};
 	timed_begin(&r->timed);
 	r->has_timed = true;
-	for (int i = 0; rc == 0 && !r->is_overloaded && i < (int)r->plan->n_phases; i++) {
+	for (int i = 0; rc == 0 && !r->is_overloaded && i < n; i++) {
 		rc = running_raise_later_topics(r, i, e);
 		if (rc == 0 && phase_leave_out(r, i))
 			continue;

@@ -23,6 +23,7 @@ static void running_release(struct running_scenario *r)
 	ids_release(&r->ended);
 	service_watch_release(&r->services);
 	free(r->cold_starts);
+	free(r->paces);
 	node_labels_release(&r->node_labels);
 	event_queue_release(&r->queue);
 	(void)pthread_mutex_destroy(&r->interruptible_lock);
@@ -67,6 +68,11 @@ int run_scenario(struct plan *plan, struct cluster *cluster, const struct run_op
 		rc = running_setup(&r, e);
 		if (rc == 0 && !r.is_overloaded && !r.is_too_small)
 			rc = running_phases(&r, e);
+		if (rc == 0 && opts->rehearses && (r.is_overloaded || r.is_too_small))
+			rc = err_set(
+				e, CODE_REHEARSAL_FAILED,
+				"the rehearsal failed: no record was written, or the responses came too late; check the traffic ('--url', '--topic', '--send', '--rate') and the logs in %s/logs",
+				opts->dir);
 		rc = running_teardown(&r, rc < 0, out_recorded, e);
 		signals_end(&r.signals);
 		if (opts->out_signalled)

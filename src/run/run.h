@@ -55,8 +55,9 @@ struct run_watch {
 };
 
 struct run_opts {
-	const char *dir;           /* run directory, to be created */
-	bool keep;                 /* leave the cluster running */
+	const char *dir; /* run directory, to be created */
+	bool keep;       /* leave the cluster running */
+	bool rehearses;  /* end with the phase that waits for `clients: started` */
 	struct watchdog *watchdog; /* cleans up if kchaos is killed; NULL: no watchdog */
 	struct run_watch watch;
 	/* With --step: the line that asks the user to go on, and whether they have; `is_new` at the first call of a wait. Else NULL. */

@@ -74,6 +74,10 @@ struct running_scenario {
 	/* cold_start.c: one for each other service, or NULL; and when they were last inspected */
 	struct cold_start *cold_starts;
 	int64_t cold_seen_ns;
+	/* fit_rate.c: as the watched groups */
+	struct reader_pace *paces;
+	size_t n_paces;
+	int64_t paces_seen_ns;
 	/* of each other service, before the first fault (run_tables.c); or NULL */
 	struct table_writes *table_writes;
 	struct arrival_wait *saved_arrivals; /* see running_save_arrivals(); or NULL */
@@ -219,6 +223,14 @@ int running_user_setup(struct running_scenario *r, struct err *e);
 
 /* To be called again and again after the warm-up. */
 void running_rehearse(struct running_scenario *r);
+/* At the end of each phase, for that reason. After the rehearsal's last one: fits the rate, finds the paths, and says what will
+ * be checked. With opts->rehearses, fails if the requests did not get through. */
+int running_end_rehearsal(struct running_scenario *r, enum fact_id why, struct err *e);
+
+/* ---- fit_rate.c: nothing happens unless a workload has `fit_rate` ---- */
+
+void running_sample_paces(struct running_scenario *r);
+int running_fit_rate(struct running_scenario *r, struct err *e);
 
 /* ---- checks.c ---- */
 

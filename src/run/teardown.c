@@ -407,7 +407,7 @@ int running_teardown(struct running_scenario *r, bool failed, bool *out_recorded
 		r->ending = ENDING_HURRIED;
 	/* from here on, calls are not interrupted */
 	cluster_set_cancel(r->cluster, NULL);
-	if (!failed && !r->is_overloaded && !r->is_too_small &&
+	if (!failed && !r->is_overloaded && !r->is_too_small && !r->opts->rehearses &&
 	    teardown_complete_run(r, e) < 0)
 		rc = -1;
 	if (failed && (r->opts->keep || r->was_adopted))

@@ -62,17 +62,21 @@ static bool path_check_needs(const struct ynode *map, const struct plan *plan,
 			     const struct workload_plan *w, const struct topology *t,
 			     struct diags *d)
 {
+	const char *key = w->finds_path ? "find_path" : "fit_rate";
+
 	for (size_t i = 0; i < w->databases.len; i++)
 		if (!topology_any_by_name(t, w->databases.items[i])) {
 			url_report_service(ynode_get(map, "databases"),
 					   w->databases.items[i], false, t, d);
 			return false;
 		}
-	if (!w->finds_path || (plan_start_phase(plan) >= 0 && plan->watch.all_topics))
+	if ((!w->finds_path && !w->fits_rate) ||
+	    (plan_start_phase(plan) >= 0 && plan->watch.all_topics))
 		return true;
 	diags_report(
-		d, CODE_KEYS_TOGETHER, ynode_key(map, "find_path"),
-		"'find_path' needs 'watch: all', and a phase with 'until: {clients: started}'");
+		d, CODE_KEYS_TOGETHER, ynode_key(map, key),
+		"'%s' needs 'watch: all', and a phase with 'until: {clients: started}'",
+		key);
 	return false;
 }
 

@@ -286,6 +286,8 @@ const struct field request_fields[] = {
 	 "for http and command: text that a successful response contains"},
 	{"arrives", FIELD_LIST, 0, NULL, NULL,
 	 "for http, command and record: stages at which the id of each request must arrive, in turn; the request has {id}, {uuid} or {number} in its place"},
+	{"fit_rate", FIELD_BOOL, 0, "false", NULL,
+	 "raise `every` if a reader is too slow"},
 	{"find_path", FIELD_BOOL, 0, "false", NULL,
 	 "look for the ids in all topics and `databases` when the application has started, and put these places before `arrives`; needs a phase with `until: {clients: started}`"},
 	{"databases", FIELD_LIST, 0, NULL, NULL,

@@ -94,6 +94,7 @@ static const struct {
 	{"databases", "http command record"},
 	{"dead_letters", "http command record"},
 	{"id_from", "http"},
+	{"fit_rate", "http command record"},
 	{"drain_quiet", "http command record"},
 	{"drain_timeout", "http command record"},
 };
@@ -225,6 +226,7 @@ static void request_read_application(struct build *b, const struct ynode *map,
 		request_read_record(b, map, p, w);
 	if (!operation_is_of_application(w->ask))
 		return;
+	w->fits_rate = params_num(p, "fit_rate", 0) != 0;
 	w->contains = copy_param(p, "contains");
 	read_request_ids(b, map, p, w);
 }

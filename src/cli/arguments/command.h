@@ -44,6 +44,8 @@
 	X(TOPIC, "topic", 0, "NAME",                                                                          \
 	  "instead of requests: write records into this topic")                                               \
 	X(SEND, "send", 0, "COMMAND", "send the ids with your own command")                                   \
+	X(RATE, "rate", 0, "N/s", "default: 10/s, or less for a slow reader")                                 \
+	X(REHEARSE, "rehearse", 0, NULL, "stop before the first fault")                                       \
 	X(SETUP, "setup", 0, "COMMAND",                                                                       \
 	  "run before the first request; also SERVICE:COMMAND")                                               \
 	X(METHOD, "method", 0, "M", "HTTP method (default GET, or POST with a body)")                         \

@@ -3,11 +3,13 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/shell_word.h"
+#include "base/str.h"
 #include "base/word_list.h"
 #include "cli/arguments/command.h"
 #include "cli/open/check_project.h"
 #include "cli/output/check_text.h"
 #include "cli/output/written_scenario.h"
+#include "model/run/client_habits.h"
 #include "nodes/load.h"
 #include "scenario/body_file.h"
 #include "scenario/scenario.h"
@@ -183,6 +185,21 @@ static int check_read_header(struct check *c, const char *header, struct err *e)
 	return 0;
 }
 
+static int check_read_rate(const char *text, int64_t *out_every_ns, struct err *e)
+{
+	int64_t rate_mps = 0;
+
+	if (!text)
+		return 0;
+	if (str_to_rate(text, &rate_mps))
+		*out_every_ns = 1000 * NS_PER_S / rate_mps;
+	if (*out_every_ns < 50 * NS_PER_MS || *out_every_ns > RAREST_REQUESTS_NS)
+		return err_set(e, CODE_OPTION_VALUE,
+			       "option '--rate' must be from 0.5/s to 20/s, not '%.100s'",
+			       text);
+	return 0;
+}
+
 static int check_read_options(struct check *c, struct err *e)
 {
 	const struct cli *cli = c->cli;
@@ -210,6 +227,8 @@ static int check_read_options(struct check *c, struct err *e)
 	if (command)
 		text_list_add(&r->commands, command);
 	free(command);
+	if (check_read_rate(cli->value[OPTION_RATE], &r->every_ns, e) < 0)
+		return -1;
 	cli_split_list(cli, OPTION_SKIP, &r->skipped);
 	for (size_t i = 0; i < r->skipped.len; i++)
 		if (!word_list_has("refused-writes database restart poison",
@@ -241,19 +260,29 @@ static char *check_write_scenario(struct check *c, const char *compose, struct e
 	return path;
 }
 
-/* If this fails, the scenario looks for the path again. */
+static bool check_path_is_sure(const struct workload_plan *w)
+{
+	for (size_t i = 0; i < w->n_arrives; i++)
+		if (w->arrives[i].is_unsure)
+			return false;
+	return w->finds_path && path_first_topic(w);
+}
+
+/* If this fails, the scenario looks for the path and the rate again. */
 static void check_save_path(void *arg, const struct plan *plan)
 {
 	struct check *c = arg;
 	struct check_request r = c->request;
 	struct strbuf text = STRBUF_INIT, sealed = STRBUF_INIT;
 	struct err ignored = {0};
+	const struct workload_plan *users = plan_workload(plan, "users");
 
-	r.found = plan_workload(plan, "users");
-	for (size_t i = 0; r.found && i < r.found->n_arrives; i++)
-		if (r.found->arrives[i].is_unsure)
-			return;
-	if (r.found && r.found->finds_path && path_first_topic(r.found) &&
+	if (!users)
+		return;
+	r.found = check_path_is_sure(users) ? users : NULL;
+	if (users->was_slowed)
+		r.every_ns = users->every_ns;
+	if ((r.found || users->was_slowed) &&
 	    written_scenario_may_replace("check", c->scenario) &&
 	    check_text_write(&r, &text, &ignored) == 0) {
 		written_scenario_seal("check", strbuf_text(&text), &sealed);

@@ -74,6 +74,7 @@ static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attem
 	const char *dir = a->dir;
 	struct run_opts opts = {.dir = dir,
 				.keep = cli->count[OPTION_KEEP] > 0,
+				.rehearses = cli->count[OPTION_REHEARSE] > 0,
 				.watchdog = a->watchdog,
 				.credentials = external_credentials_place(cli, &o->plan),
 				.repeats = a->repeats,
@@ -104,8 +105,9 @@ static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attem
 		struct verdict_opts how = {
 			.rigour = cli_rigour(cli), .stream = json, .quiet = true};
 
-		(void)verdict_of_run(dir, &how,
-				     &ignored); /* what there is; the error is the news */
+		/* what there is; the error is the news */
+		if (!opts.rehearses)
+			(void)verdict_of_run(dir, &how, &ignored);
 		(void)fprintf(stderr, "kchaos: the recorded data is in %s\n", dir);
 	}
 	return rc;
@@ -233,6 +235,12 @@ int command_run(const struct cli *cli, struct err *e)
 	a.watchdog = start_watchdog();
 	for (; rc == 0 && again; a.repeats++) {
 		rc = cmd_run_attempt(cli, &a, e);
+		if (rc == 0 && cli->count[OPTION_REHEARSE]) {
+			(void)fputs(
+				"REHEARSED  the traffic gets through; no fault was tried. For a verdict, leave out '--rehearse'.\n",
+				how.stream ? stderr : stdout);
+			break;
+		}
 		if (rc == 0)
 			rc = retry_or_verdict(a.dir, &how,
 					      a.was_signalled ? 0 : a.most_repeats,

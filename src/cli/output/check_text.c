@@ -284,7 +284,13 @@ static int check_add_requests(const struct check_request *r, struct strbuf *out,
 	else if (r->body)
 		check_add_value(out, "    body: ", r->body, "\n");
 	check_add_headers(&r->headers, out);
-	strbuf_addstr(out, "    every: 100ms\n    timeout: 10s\n    late_after: 2s\n");
+	if (r->every_ns)
+		strbuf_addf(out, "    every: %" PRId64 "ms\n", r->every_ns / NS_PER_MS);
+	else
+		strbuf_addstr(
+			out,
+			"    every: 100ms\n    fit_rate: true   # more rarely if a reader is too slow\n");
+	strbuf_addstr(out, "    timeout: 10s\n    late_after: 2s\n");
 	return r->arrives.len || check_has_id(r) ? check_add_path(r, out, e) : 0;
 }
 
@@ -293,6 +299,7 @@ static int check_refuse_options(const struct check_request *r, struct err *e)
 	const char *lone = r->body          ? "body"
 			   : r->arrives.len ? "arrives"
 			   : r->headers.len ? "header"
+			   : r->every_ns    ? "rate"
 					    : NULL;
 
 	if (r->send && (r->url || r->topic || r->body || r->headers.len))
@@ -322,12 +329,28 @@ static int check_refuse_options(const struct check_request *r, struct err *e)
 	return 0;
 }
 
+/* "order-service" for "java -jar target/order-service-1.0.jar"; or NULL. Caller frees. */
+static char *check_jar_name(const char *command)
+{
+	const char *option = strstr(command, " -jar ");
+	const char *end = option ? strstr(option, ".jar") : NULL, *from = end, *to;
+
+	if (!end)
+		return NULL;
+	while (!strchr("/ '\"", from[-1]))
+		from--;
+	for (to = from; to < end && !(*to == '-' && isdigit((unsigned char)to[1]));)
+		to++;
+	return xstrndup(from, (size_t)(to - from));
+}
+
 /* One is the application. Each of several has the name of its file, if that can be the name of a workload. */
 static void check_name_program(const struct text_list *commands, struct text_list *names)
 {
 	const char *command = commands->items[names->len];
 	char *first = xstrndup(command, strcspn(command, " "));
 	char *numbered = xasprintf("app-%zu", names->len + 1);
+	char *jar = check_jar_name(command);
 	struct script_source script = {0};
 	const char *file;
 
@@ -335,6 +358,8 @@ static void check_name_program(const struct text_list *commands, struct text_lis
 	file = script.file                                 ? script.file
 	       : strchr(first, '/') && !strchr(first, '=') ? strrchr(first, '/') + 1
 							   : NULL;
+	if (jar)
+		file = jar;
 	if (commands->len == 1)
 		text_list_add(names, "app");
 	else if (file && script_names_workload(file) && !text_list_has(names, file) &&
@@ -343,6 +368,7 @@ static void check_name_program(const struct text_list *commands, struct text_lis
 	else
 		text_list_add(names, numbered);
 	free(numbered);
+	free(jar);
 	script_source_release(&script);
 	free(first);
 }

@@ -36,6 +36,8 @@ struct check_request {
 	struct text_list databases, ignored, skipped;
 	bool is_exactly_once, has_slow_faults;
 	const char *id_from;
+	/* between two requests; 0: the run fits it to the readers */
+	int64_t every_ns;
 	/* the workload with the path that a run has found; NULL: none has */
 	const struct workload_plan *found;
 };

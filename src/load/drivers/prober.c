@@ -44,6 +44,9 @@ struct prober {
 	int parts;
 	/* number and due time of its next request; NEVER: the load has not begun */
 	int64_t next, due_ns;
+	/* of the workload: its clients that take turns, its interval, and the last change of that */
+	int turns;
+	int64_t every_ns, every_since_ns;
 	int64_t given_up;
 	/* http, command, in the warm-up: the last error, since when it is the same, and whether it was reported */
 	int error;
@@ -303,8 +306,8 @@ static void prober_warm_up(struct client *c)
 		struct request_result answer;
 
 		if (prober_is_held(a))
-			again = now + c->member * (a->plan->every_ns < WARM_AGAIN_NS
-							   ? a->plan->every_ns
+			again = now + c->member * (a->every_ns < WARM_AGAIN_NS
+							   ? a->every_ns
 							   : WARM_AGAIN_NS);
 		if (cold == 0 || (again != NEVER && now < again)) {
 			control_sleep(a->control, INT64_MAX);
@@ -321,25 +324,42 @@ static void prober_warm_up(struct client *c)
 	}
 	a->due_ns = atomic_load(&a->control->begin_ns);
 	if (a->due_ns != NEVER)
-		a->due_ns += c->member % count_turns(a->plan) * a->plan->every_ns;
+		a->due_ns += c->member % a->turns * a->every_ns;
+}
+
+/* True: it has a new schedule. */
+static bool prober_follow_interval(struct prober *a)
+{
+	const struct client *c = a->client;
+	int64_t since_ns = atomic_load(&c->team->every_since_ns);
+
+	if (since_ns == a->every_since_ns)
+		return false;
+	a->every_since_ns = since_ns;
+	a->every_ns = atomic_load(&c->team->every_ns);
+	a->due_ns = a->every_ns ? since_ns + c->member % a->turns * a->every_ns
+				: INT64_MAX - 1;
+	return true;
 }
 
 static bool prober_poll(struct client *c)
 {
 	struct prober *a = c->data;
-	int64_t step = count_turns(a->plan) * a->plan->every_ns;
 	struct request_result answer;
 
 	if (a->due_ns == NEVER || a->due_ns >= control_end_ns(a->control))
 		return false;
+	if (prober_follow_interval(a))
+		return true;
 	if (control_now(a->control) < a->due_ns) {
 		control_sleep(a->control, a->due_ns);
 		return true;
 	}
 	answer = prober_send_request(a, a->next++, a->due_ns, false);
-	for (a->due_ns += step;
-	     a->due_ns <= answer.done_ns && a->due_ns < control_end_ns(a->control);
-	     a->due_ns += step)
+	if (!prober_follow_interval(a))
+		a->due_ns += a->turns * a->every_ns;
+	for (; a->due_ns <= answer.done_ns && a->due_ns < control_end_ns(a->control);
+	     a->due_ns += a->turns * a->every_ns)
 		prober_write_missed(a, a->next++, a->due_ns, answer.done_ns);
 	if (request_must_end(&a->ask))
 		a->given_up += answer.outcome == OUTCOME_UNKNOWN;
@@ -378,6 +398,8 @@ static int prober_open(struct client *c, struct err *e)
 			     .control = c->control,
 			     .plan = c->plan,
 			     .place = prober_place(c),
+			     .turns = count_turns(c->plan),
+			     .every_ns = c->plan->every_ns,
 			     .parts = prober_count_targets(c->control, c->plan)};
 	atomic_store(&c->cold, a->parts);
 	request_client_open(&a->ask, c->control, c->plan, a->place);

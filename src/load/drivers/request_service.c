@@ -188,8 +188,8 @@ void request_service_doubt(struct request_service *s)
 
 /* ---- for the user's commands ---- */
 
-static void service_add_variable(struct request_service *s, int port,
-				 struct pair_list *out)
+static void service_export_port(struct request_service *s, int port,
+				struct pair_list *out)
 {
 	char *name = xasprintf("KCHAOS_ADDRESS_%s_%d", s->node->name, port);
 
@@ -215,7 +215,7 @@ void request_service_variables(const struct topology *t, const struct node *n,
 	if (connect_engine(s, CHECK_NS / NS_PER_MS) &&
 	    container_inspect(s->engine, n->container, &state, &ignored) == ENGINE_DONE)
 		for (size_t i = 0; i < state.n_ports; i++)
-			service_add_variable(s, state.ports[i].container_port, out);
+			service_export_port(s, state.ports[i].container_port, out);
 	container_state_release(&state);
 	request_service_free(s);
 }

@@ -210,6 +210,8 @@ struct workload_plan {
 	bool finds_path;
 	/* command: one process gets all ids on its standard input; not recorded */
 	bool reads_ids;
+	/* The run may raise `every_ns` for a slow reader, and has done so; not recorded. */
+	bool fits_rate, was_slowed;
 	/* The scenario has `dead_letters`, so no other place counts as such. */
 	bool names_dead_letters;
 	/* http, command: the placeholder in the request */

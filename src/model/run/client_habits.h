@@ -7,6 +7,9 @@
 /* A client that is silent from this long before the first fault on works only at its start. */
 #define START_ONLY_NS (3 * NS_PER_S)
 
+/* So the requests of a check must not be rarer than this. */
+#define RAREST_REQUESTS_NS (2 * NS_PER_S)
+
 /* The default intervals of commits: of most clients, and of Kafka Streams without transactions. */
 #define AUTO_COMMIT_NS    (5 * NS_PER_S)
 #define STREAMS_COMMIT_NS (30 * NS_PER_S)

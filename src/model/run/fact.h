@@ -50,6 +50,10 @@
 	  "{node} не лидер ни одной партиции прогона, поэтому его клиенты не измеряются") \
 	X(COLD_START, "cold_start", "{service} ended during the start, and is started again; its log says: {line}", \
 	  "{service} завершился при запуске и запущен снова; в его логе: {line}") \
+	X(RATE_LOWERED, "rate_lowered", "group {group} processes about {pace} records a second, so the rate is lowered to {rate}/s; '--rate' sets it", \
+	  "группа {group} обрабатывает около {pace} записей в секунду, поэтому темп снижен до {rate}/с; его задаёт --rate") \
+	X(RATE_UNFITTED, "rate_unfitted", "group {group} is behind before the first fault; if it is slow, give a lower '--rate'", \
+	  "группа {group} отстаёт ещё до первого отказа; если она медленная, задайте --rate пониже") \
 	/* notes for the account of what was checked */ \
 	X(TABLES_LISTED, "tables_listed", "the tables of {service} were listed", NULL) \
 	X(TABLE_WRITTEN, "table_written", "table {table} of database {database} in {service} was written to", NULL) \

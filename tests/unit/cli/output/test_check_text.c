@@ -57,6 +57,51 @@ static bool plan_restarts_application(const struct plan *p)
 	return false;
 }
 
+START_TEST(a_setup_runs_in_the_service_that_it_names)
+{
+	const struct plan *p;
+
+	text_list_add(&request.services, "db");
+	text_list_add(&request.setup, "db:migrate $X");
+	text_list_add(&request.setup, "npm run db:seed");
+	request.url = "http://api/{id}";
+	pair_list_set(&request.headers, "Authorization", "Bearer {{TOKEN}}");
+	p = written_plan();
+	ck_assert_str_eq(p->setup[0].service, "db");
+	ck_assert_str_eq(p->setup[0].run, "migrate $X");
+	ck_assert_ptr_null(p->setup[1].service);
+	ck_assert_str_eq(p->workloads->headers.item->text, "Bearer {{TOKEN}}");
+	ck_assert(p->workloads->fits_rate);
+	text_list_release(&request.services);
+	text_list_release(&request.setup);
+}
+END_TEST
+
+START_TEST(a_sender_without_a_placeholder_reads_its_ids)
+{
+	const struct workload_plan *w;
+
+	request.send = _i ? "./send" : "./send {uuid}";
+	request.every_ns = NS_PER_S;
+	w = written_plan()->workloads;
+	ck_assert_int_eq(w->reads_ids, _i);
+	ck_assert(w->finds_path && !w->fits_rate && w->every_ns == NS_PER_S);
+}
+END_TEST
+
+START_TEST(a_jar_names_its_program)
+{
+	const struct plan *p;
+
+	text_list_add(&request.commands, "java -Xmx1g -jar order-service.jar");
+	text_list_add(&request.commands,
+		      "/opt/java -jar 'a b/billing-0.1-SNAPSHOT.jar' x");
+	p = written_plan();
+	ck_assert_str_eq(p->programs[0].name, "order-service");
+	ck_assert_str_eq(p->programs[1].name, "billing");
+}
+END_TEST
+
 START_TEST(a_project_alone_needs_no_workload)
 {
 	const struct plan *p;
@@ -191,6 +236,9 @@ static Suite *check_text_suite(void)
 	TCase *t = tcase_create("scenario");
 
 	tcase_add_checked_fixture(t, begin, end);
+	tcase_add_test(t, a_setup_runs_in_the_service_that_it_names);
+	tcase_add_loop_test(t, a_sender_without_a_placeholder_reads_its_ids, 0, 2);
+	tcase_add_test(t, a_jar_names_its_program);
 	tcase_add_test(t, a_project_alone_needs_no_workload);
 	tcase_add_test(t, places_become_stages_in_their_order);
 	tcase_add_test(t, any_edit_breaks_the_seal);

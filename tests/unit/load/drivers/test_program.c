@@ -153,7 +153,8 @@ START_TEST(a_program_ends_when_kchaos_is_killed)
 			environ,
 			tell_line,
 			&ends[1],
-			_i == 1};
+			_i == 1,
+			false};
 		struct err e = {0};
 		struct program_process *p = program_process_start(&spec, &e);
 

@@ -444,6 +444,52 @@ static void write_file(const char *path, const char *text)
 	ck_assert_int_eq(fclose(f), 0);
 }
 
+START_TEST(one_process_answers_all_ids_and_is_started_again)
+{
+	char *file = xasprintf("%s/answer", bench.dir);
+	char *text = xasprintf("while read -r id; do echo noise; . '%s'; done", file);
+	struct workload_plan *w = add_command(text);
+	struct bench_rows r;
+
+	w->reads_ids = true;
+	w->id_form = ID_TEXT;
+	write_file(file, "echo $id ok");
+	begin();
+	write_file(file, "echo $id failed: full");
+	bench_await_asked(&bench, "w", ALL_MEMBERS, EXIT_CODES + 1, 1);
+	write_file(file, "echo $id okay");
+	bench_await_asked(&bench, "w", ALL_MEMBERS, TIMED_OUT, 1);
+	write_file(file, "exit 7");
+	bench_await_asked(&bench, "w", ALL_MEMBERS, EXIT_CODES + 7, 1);
+	write_file(file, "echo $id ok");
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 1);
+	r = finish();
+	ck_assert_uint_ge(count(&r, OUTCOME_REJECTED, EXIT_CODES + 1), 1);
+	ck_assert_uint_ge(count(&r, OUTCOME_UNKNOWN, TIMED_OUT), 1);
+	ck_assert_uint_ge(count(&r, OUTCOME_UNKNOWN, EXIT_CODES + 7), 1);
+	free(r.at);
+	free(file);
+	free(text);
+}
+END_TEST
+
+START_TEST(requests_follow_a_new_interval)
+{
+	struct bench_rows r;
+
+	(void)add_command("true");
+	begin();
+	load_set_interval(bench.load, 0, 0);
+	bench_sleep(&bench, 300);
+	load_set_interval(bench.load, 0, 170 * NS_PER_MS);
+	bench_await_asked(&bench, "w", ALL_MEMBERS, 0, 4);
+	r = finish();
+	ck_assert_int_eq(
+		(r.at[r.len - 1].due_ns - r.at[r.len - 2].due_ns) % (170 * NS_PER_MS), 0);
+	free(r.at);
+}
+END_TEST
+
 START_TEST(a_command_serves_by_its_exit_code)
 {
 	struct bench_rows r;
@@ -583,6 +629,8 @@ static Suite *load_application_suite(void)
 	tcase_add_test(service, a_service_that_was_left_out_is_refused_with_the_reason);
 	tcase_set_timeout(command, 30);
 	tcase_add_checked_fixture(command, setup, teardown);
+	tcase_add_test(command, one_process_answers_all_ids_and_is_started_again);
+	tcase_add_test(command, requests_follow_a_new_interval);
 	tcase_add_test(command, a_command_serves_by_its_exit_code);
 	tcase_add_test(command, a_command_without_the_expected_text_is_not_served);
 	tcase_add_test(command, a_command_that_hangs_is_killed_with_its_children);
