@@ -178,6 +178,7 @@ int running_fit_rate(struct running_scenario *r, struct err *e)
 	behind = fit_find(r, pace_is_behind);
 	if (!behind)
 		return 0;
+	r->has_paused = true;
 	fit_pause(r, behind);
 	if (fit_wait_while(r, reader_pace_is_draining, FIT_DRAIN_NS, e) < 0)
 		return -1;

@@ -37,6 +37,74 @@ static void rehearsal_set_rates(struct running_scenario *r, bool surveys)
 	}
 }
 
+/* Replaces those of `to`. */
+static void rehearsal_copy_stages(struct workload_plan *to,
+				  const struct workload_plan *from)
+{
+	for (size_t i = 0; i < to->n_arrives; i++)
+		stage_plan_release(&to->arrives[i]);
+	free(to->arrives);
+	to->arrives = NULL;
+	to->n_arrives = 0;
+	for (size_t i = 0; i < from->n_arrives; i++)
+		*GROW(to->arrives, to->n_arrives) = stage_plan_copy(&from->arrives[i]);
+}
+
+static int rehearsal_await_restart(struct running_scenario *r, struct err *e)
+{
+	int64_t timeout_ns = r->plan->phases[r->phase].until.timeout_ns;
+	int64_t until_ns = clock_now(&r->clock) + timeout_ns;
+	struct strbuf seen = STRBUF_INIT;
+	int rc = 0;
+
+	running_await_clients(r, timeout_ns);
+	while (rc == 0 && clock_now(&r->clock) < until_ns &&
+	       !running_clients_have_started(r, &seen)) {
+		strbuf_clear(&seen);
+		running_rehearse(r);
+		rc = running_wait_until(r, clock_now(&r->clock) + 50 * NS_PER_MS, e);
+	}
+	strbuf_release(&seen);
+	return rc;
+}
+
+/* The rate is fitted only once, because the analysis knows one pause. */
+static int rehearsal_survey_once(struct running_scenario *r, struct err *e)
+{
+	if (!r->has_paused && running_fit_rate(r, e) < 0)
+		return -1;
+	rehearsal_set_rates(r, true);
+	if (running_find_paths(r, r->phase, e) < 0)
+		return -1;
+	rehearsal_set_rates(r, false);
+	r->cold_seen_ns = 0;
+	running_restart_services(r, true);
+	return 0;
+}
+
+/* A service that has ended meanwhile is missing in the paths, so they are looked for again. */
+static int rehearsal_survey(struct running_scenario *r, struct err *e)
+{
+	size_t n = r->plan->n_workloads;
+	struct workload_plan *given = xcalloc(n + 1, sizeof(*given));
+	int rc;
+
+	for (size_t i = 0; i < n; i++)
+		rehearsal_copy_stages(&given[i], &r->plan->workloads[i]);
+	rc = rehearsal_survey_once(r, e);
+	while (rc == 0 && running_restarting_service(r)) {
+		for (size_t i = 0; i < n; i++)
+			rehearsal_copy_stages(&r->plan->workloads[i], &given[i]);
+		running_free_writes(r);
+		r->table_writes = NULL;
+		rc = rehearsal_await_restart(r, e) < 0 ? -1 : rehearsal_survey_once(r, e);
+	}
+	for (size_t i = 0; i < n; i++)
+		rehearsal_copy_stages(&given[i], &(struct workload_plan){0});
+	free(given);
+	return rc;
+}
+
 /* ---- what will be checked ---- */
 
 /* Those that have what the readers of this topic do; with NULL, all. */
@@ -152,12 +220,8 @@ int running_end_rehearsal(struct running_scenario *r, enum fact_id why, struct e
 	if (r->is_overloaded || r->phase != plan_start_phase(r->plan) ||
 	    !rehearsal_is_on(r))
 		return running_find_paths(r, r->phase, e);
-	if (running_fit_rate(r, e) < 0)
+	if (rehearsal_survey(r, e) < 0)
 		return -1;
-	rehearsal_set_rates(r, true);
-	if (running_find_paths(r, r->phase, e) < 0)
-		return -1;
-	rehearsal_set_rates(r, false);
 	if (plan_expects(r->plan, "recovered") && plan_expects(r->plan, "lost") &&
 	    plan_expects(r->plan, "duplicated"))
 		rehearsal_tell_scope(r);

@@ -88,6 +88,7 @@ struct running_scenario {
 	struct node_labels node_labels;
 	struct timed timed; /* faults with a duration */
 	bool has_timed;
+	bool has_paused;         /* fit_rate.c */
 	atomic_int deviation;    /* of action_ctx; also set by other threads */
 	atomic_int next_action;  /* for actions within actions */
 	bool is_cluster_created; /* see running_cluster_starting() */

@@ -134,7 +134,10 @@ static bool exit_was_of_cold_start(const struct findings *f, const struct exit_f
 	const struct timeline *t = &f->run->timeline;
 	const char *name = topology_name(&f->run->header.topology, x->node);
 
-	for (size_t i = 0; name && x->started_ns != NEVER && i < t->len; i++)
+	if (x->started_ns == NEVER ||
+	    (f->n_actions && x->started_ns >= f->actions[0].requested_ns))
+		return false;
+	for (size_t i = 0; name && i < t->len; i++)
 		if (t->at[i].kind == EVENT_NOTE &&
 		    t->at[i].at_ns >= x->at_ns - REPORTED_WITHIN_NS &&
 		    fact_id(&t->at[i].fact) == FACT_COLD_START &&

@@ -3,4 +3,4 @@ services:
     image: kchaos/test-programs:1
     init: true
     command: node /app/reader.js
-    volumes: [".:/app:ro", "${LIBRARIES}:/libraries:ro"]
+    volumes: [".:/app:ro", "${LIBRARIES}/node:/libraries/node:ro"]

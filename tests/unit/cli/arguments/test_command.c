@@ -196,8 +196,9 @@ START_TEST(an_option_given_twice_is_combined_or_refused_by_every_command)
 			ck_assert_uint_eq(cli.more_compose.len, 1);
 			ck_assert_str_eq(cli.more_compose.items[0], "b");
 		} else if (_i == OPTION_ARRIVES || _i == OPTION_HEADER ||
-			   _i == OPTION_PROGRAM) {
+			   _i == OPTION_PROGRAM || _i == OPTION_SETUP) {
 			const struct text_list *all = _i == OPTION_ARRIVES ? &cli.arrives
+						      : _i == OPTION_SETUP ? &cli.setup
 						      : _i == OPTION_HEADER
 							      ? &cli.headers
 							      : &cli.programs;
