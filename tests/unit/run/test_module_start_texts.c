@@ -52,7 +52,7 @@ END_TEST
 
 static Suite *start_texts_suite(void)
 {
-	Suite *s = suite_create("run/start_texts");
+	Suite *s = suite_create("run/module_start_texts");
 	TCase *t = tcase_create("core");
 
 	tcase_add_test(t, printed_values_are_filled_in_and_masked);
