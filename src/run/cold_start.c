@@ -16,6 +16,8 @@ struct cold_start {
 	int attempts, docker_restarts;
 	int64_t next_ns, starting_until_ns;
 	bool keeps_ending;
+	/* At its last end. A set-up is then unlikely to help, and waits for all attempts. */
+	bool missed_server;
 };
 
 void running_allow_restarts(struct running_scenario *r)
@@ -65,11 +67,11 @@ static bool cold_start_has_worked(struct running_scenario *r, const struct node 
 
 /* Under load, an end may be a bug that the requests have found. So it needs evidence then. */
 static bool cold_start_again(struct running_scenario *r, const struct node *n,
-			     bool needs_evidence)
+			     struct cold_start *c, bool needs_evidence)
 {
-	bool misses_server = false;
-	char *line = service_end_line(&r->services, n, &misses_server);
-	bool starts = !needs_evidence || (misses_server && !cold_start_has_worked(r, n));
+	char *line = service_end_line(&r->services, n, &c->missed_server);
+	bool starts = !needs_evidence ||
+		      (c->missed_server && !cold_start_has_worked(r, n));
 	struct err why = {0};
 
 	if (starts)
@@ -110,11 +112,11 @@ static void cold_start_look(struct running_scenario *r, const struct node *n,
 		cold_start_give_up(r, n);
 		return;
 	}
-	c->keeps_ending = c->attempts > 1;
+	c->keeps_ending = c->attempts > 1 && !c->missed_server;
 	c->starting_until_ns = now_ns + cold_start_life_ns(&s) + COLD_PAUSE_NS;
 	if (now_ns < c->next_ns)
 		return;
-	if (!cold_start_again(r, n, is_loaded))
+	if (!cold_start_again(r, n, c, is_loaded))
 		cold_start_give_up(r, n);
 	c->next_ns = now_ns + ++c->attempts * COLD_PAUSE_NS;
 }
