@@ -185,6 +185,9 @@ int running_fit_rate(struct running_scenario *r, struct err *e)
 	fit_resume(r);
 	if (running_write_header(r, e) < 0)
 		return -1;
-	return running_wait_until(
-		r, clock_now(&r->clock) + (r->opts->rehearses ? 0 : FIT_STEADY_NS), e);
+	return running_wait_until(r,
+				  clock_now(&r->clock) + (r->opts->rehearses
+								  ? RAREST_REQUESTS_NS
+								  : FIT_STEADY_NS),
+				  e);
 }
