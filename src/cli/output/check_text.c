@@ -294,13 +294,21 @@ static int check_add_requests(const struct check_request *r, struct strbuf *out,
 	return r->arrives.len || check_has_id(r) ? check_add_path(r, out, e) : 0;
 }
 
+/* One that was given, and is about requests; or NULL. */
+static const char *check_request_option(const struct check_request *r)
+{
+	if (r->body)
+		return "body";
+	if (r->arrives.len)
+		return "arrives";
+	if (r->headers.len)
+		return "header";
+	return r->every_ns ? "rate" : NULL;
+}
+
 static int check_refuse_options(const struct check_request *r, struct err *e)
 {
-	const char *lone = r->body          ? "body"
-			   : r->arrives.len ? "arrives"
-			   : r->headers.len ? "header"
-			   : r->every_ns    ? "rate"
-					    : NULL;
+	const char *lone = check_request_option(r);
 
 	if (r->send && (r->url || r->topic || r->body || r->headers.len))
 		return err_set(

@@ -203,6 +203,8 @@ struct workload_plan {
 
 	/* requests (`ask`); `partition` -1: to all partitions in turn */
 	enum operation ask;
+	/* http, command: the placeholder in the request */
+	enum id_form id_form;
 	int64_t every_ns;   /* interval between two requests */
 	int64_t timeout_ns; /* time limit of a request */
 	bool fresh;         /* a stale response counts as an error */
@@ -214,8 +216,6 @@ struct workload_plan {
 	bool fits_rate, was_slowed;
 	/* The scenario has `dead_letters`, so no other place counts as such. */
 	bool names_dead_letters;
-	/* http, command: the placeholder in the request */
-	enum id_form id_form;
 	char *target; /* http: the URL; command: the command; otherwise NULL */
 	char *method; /* http: "GET", ... */
 	char *body;   /* http: content of the request, record: its value; NULL: none */
