@@ -68,6 +68,9 @@ struct load *load_start(const struct plan *plan, const struct topology *topology
 			const struct clock *clock, struct record *record, uint32_t run_id,
 			struct err *e);
 
+/* If the plan has `setup`, applications get no request before this call. */
+void load_end_setup(struct load *load, const struct pair_list *values);
+
 /* Waits until every partition of every producing workload has acknowledged a record and every consuming
  * workload has received one from each such partition, and each kind of request was answered once by each
  * target. -1: not until `until_ns` (the error names what is missing), or interrupted. */
@@ -75,6 +78,9 @@ int load_warm(struct load *load, int64_t until_ns, struct err *e);
 
 /* Record n of a workload is due at at_ns + n / rate. Give the threads 50 ms to notice. */
 void load_begin(struct load *load, int64_t at_ns);
+
+/* The requests of workload `index` get a new schedule, which begins now. 0: none is due until the next call. */
+void load_set_interval(struct load *load, size_t index, int64_t every_ns);
 
 /* Phase `phase` has begun: workloads without a schedule may wait for it. */
 void load_enter_phase(struct load *load, int phase);

@@ -62,25 +62,43 @@ static bool path_check_needs(const struct ynode *map, const struct plan *plan,
 			     const struct workload_plan *w, const struct topology *t,
 			     struct diags *d)
 {
+	const char *key = w->finds_path ? "find_path" : "fit_rate";
+
 	for (size_t i = 0; i < w->databases.len; i++)
 		if (!topology_any_by_name(t, w->databases.items[i])) {
 			url_report_service(ynode_get(map, "databases"),
 					   w->databases.items[i], false, t, d);
 			return false;
 		}
-	if (!w->finds_path || (plan_start_phase(plan) >= 0 && plan->watch.all_topics))
+	if ((!w->finds_path && !w->fits_rate) ||
+	    (plan_start_phase(plan) >= 0 && plan->watch.all_topics))
 		return true;
 	diags_report(
-		d, CODE_KEYS_TOGETHER, ynode_key(map, "find_path"),
-		"'find_path' needs 'watch: all', and a phase with 'until: {clients: started}'");
+		d, CODE_KEYS_TOGETHER, ynode_key(map, key),
+		"'%s' needs 'watch: all', and a phase with 'until: {clients: started}'",
+		key);
 	return false;
+}
+
+static bool setup_check_services(const struct ynode *list, const struct topology *t,
+				 struct diags *d)
+{
+	yaml_foreach (e, list) {
+		const struct ynode *in = ynode_get(e->value, "in");
+
+		if (in && !topology_any_by_name(t, in->text)) {
+			url_report_service(in, in->text, false, t, d);
+			return false;
+		}
+	}
+	return true;
 }
 
 int scenario_check_urls(const struct scenario *s, const struct topology *t,
 			struct diags *d)
 {
 	const struct ynode *workloads = ynode_get(s->doc.root, "workloads");
-	bool ok = true;
+	bool ok = setup_check_services(ynode_get(s->doc.root, "setup"), t, d);
 
 	for (size_t i = 0; i < s->plan.n_workloads; i++) {
 		const struct workload_plan *w = &s->plan.workloads[i];

@@ -68,6 +68,24 @@ static void check_add_cluster(const struct check_request *r, struct strbuf *out)
 	strbuf_addch(out, '\n');
 }
 
+static void check_add_setup(const struct check_request *r, struct strbuf *out)
+{
+	for (size_t i = 0; i < r->setup.len; i++) {
+		const char *text = r->setup.items[i];
+		size_t len = strcspn(text, ":");
+		char *service = xstrndup(text, len);
+		bool is_inside = text[len] && text_list_has(&r->services, service);
+
+		check_add_value(out, i ? "  - run: " : "setup:\n  - run: ",
+				is_inside ? text + len + 1 : text, "\n");
+		if (is_inside)
+			check_add_value(out, "    in: ", service, "\n");
+		free(service);
+	}
+	if (r->setup.len)
+		strbuf_addch(out, '\n');
+}
+
 /* ---- workloads ---- */
 
 /* "8080/orders" */
@@ -109,7 +127,7 @@ static int check_add_stage(const char *place, struct strbuf *out, struct err *e)
 
 static bool check_has_id(const struct check_request *r)
 {
-	bool has = r->id_from != NULL;
+	bool has = r->id_from || r->send;
 
 	for (enum id_form form = ID_TEXT; form <= ID_NUMBER; form++) {
 		has |= text_has_placeholder(r->url, form) ||
@@ -126,7 +144,7 @@ bool check_finds_path(const struct check_request *r)
 	for (size_t i = 0; i < r->arrives.len; i++)
 		if (r->topic || str_starts(r->arrives.items[i], "topic:"))
 			return false;
-	return (r->url || r->topic) && check_has_id(r);
+	return (r->url || r->topic || r->send) && check_has_id(r);
 }
 
 char *check_capitals(const char *text)
@@ -237,10 +255,21 @@ static int check_add_path(const struct check_request *r, struct strbuf *out,
 	return 0;
 }
 
+static void check_add_sender(const char *command, struct strbuf *out)
+{
+	check_add_value(out, "  users:\n    ask: command\n    command: ", command, "\n");
+	for (enum id_form form = ID_TEXT; form <= ID_NUMBER; form++)
+		if (text_has_placeholder(command, form))
+			return;
+	strbuf_addstr(out, "    stdin: id   # or uuid, or number\n");
+}
+
 static int check_add_requests(const struct check_request *r, struct strbuf *out,
 			      struct err *e)
 {
-	if (r->url)
+	if (r->send)
+		check_add_sender(r->send, out);
+	else if (r->url)
 		check_add_value(out, "  users:\n    ask: http\n    url: ", r->url, "\n");
 	else
 		check_add_value(out, "  users:\n    ask: record\n    topic: ", r->topic,
@@ -255,23 +284,42 @@ static int check_add_requests(const struct check_request *r, struct strbuf *out,
 	else if (r->body)
 		check_add_value(out, "    body: ", r->body, "\n");
 	check_add_headers(&r->headers, out);
-	strbuf_addstr(out, "    every: 100ms\n    timeout: 10s\n    late_after: 2s\n");
+	if (r->every_ns)
+		strbuf_addf(out, "    every: %" PRId64 "ms\n", r->every_ns / NS_PER_MS);
+	else
+		strbuf_addstr(
+			out,
+			"    every: 100ms\n    fit_rate: true   # more rarely if a reader is too slow\n");
+	strbuf_addstr(out, "    timeout: 10s\n    late_after: 2s\n");
 	return r->arrives.len || check_has_id(r) ? check_add_path(r, out, e) : 0;
+}
+
+/* One that was given, and is about requests; or NULL. */
+static const char *check_request_option(const struct check_request *r)
+{
+	if (r->body)
+		return "body";
+	if (r->arrives.len)
+		return "arrives";
+	if (r->headers.len)
+		return "header";
+	return r->every_ns ? "rate" : NULL;
 }
 
 static int check_refuse_options(const struct check_request *r, struct err *e)
 {
-	const char *lone = r->body          ? "body"
-			   : r->arrives.len ? "arrives"
-			   : r->headers.len ? "header"
-					    : NULL;
+	const char *lone = check_request_option(r);
 
+	if (r->send && (r->url || r->topic || r->body || r->headers.len))
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"the command of '--send' makes the requests itself: leave out '--url', '--topic', '--body' and '--header'");
 	if (r->url && r->topic)
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
 			"give either '--url' or '--topic'; the topic behind a URL is '--arrives topic:%.100s'",
 			r->topic);
-	if (lone && !r->url && !r->topic)
+	if (lone && !r->url && !r->topic && !r->send)
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
 			"option '--%s' is about requests: say with '--url' or '--topic' where they go",
@@ -289,12 +337,28 @@ static int check_refuse_options(const struct check_request *r, struct err *e)
 	return 0;
 }
 
+/* "order-service" for "java -jar target/order-service-1.0.jar"; or NULL. Caller frees. */
+static char *check_jar_name(const char *command)
+{
+	const char *option = strstr(command, " -jar ");
+	const char *end = option ? strstr(option, ".jar") : NULL, *from = end, *to;
+
+	if (!end)
+		return NULL;
+	while (!strchr("/ '\"", from[-1]))
+		from--;
+	for (to = from; to < end && !(*to == '-' && isdigit((unsigned char)to[1]));)
+		to++;
+	return xstrndup(from, (size_t)(to - from));
+}
+
 /* One is the application. Each of several has the name of its file, if that can be the name of a workload. */
 static void check_name_program(const struct text_list *commands, struct text_list *names)
 {
 	const char *command = commands->items[names->len];
 	char *first = xstrndup(command, strcspn(command, " "));
 	char *numbered = xasprintf("app-%zu", names->len + 1);
+	char *jar = check_jar_name(command);
 	struct script_source script = {0};
 	const char *file;
 
@@ -302,6 +366,8 @@ static void check_name_program(const struct text_list *commands, struct text_lis
 	file = script.file                                 ? script.file
 	       : strchr(first, '/') && !strchr(first, '=') ? strrchr(first, '/') + 1
 							   : NULL;
+	if (jar)
+		file = jar;
 	if (commands->len == 1)
 		text_list_add(names, "app");
 	else if (file && script_names_workload(file) && !text_list_has(names, file) &&
@@ -310,6 +376,7 @@ static void check_name_program(const struct text_list *commands, struct text_lis
 	else
 		text_list_add(names, numbered);
 	free(numbered);
+	free(jar);
 	script_source_release(&script);
 	free(first);
 }
@@ -317,7 +384,7 @@ static void check_name_program(const struct text_list *commands, struct text_lis
 static int check_add_workloads(const struct check_request *r, struct strbuf *out,
 			       struct err *e)
 {
-	bool sends = r->url || r->topic;
+	bool sends = r->url || r->topic || r->send;
 	struct text_list names = {0};
 
 	if (!sends && !r->commands.len)
@@ -343,6 +410,7 @@ static int check_add_workloads(const struct check_request *r, struct strbuf *out
 int check_text_write(const struct check_request *r, struct strbuf *out, struct err *e)
 {
 	check_add_cluster(r, out);
+	check_add_setup(r, out);
 	if (check_refuse_options(r, e) < 0 || check_add_workloads(r, out, e) < 0)
 		return -1;
 	check_add_phases(r, out);
@@ -352,7 +420,7 @@ int check_text_write(const struct check_request *r, struct strbuf *out, struct e
 		"  - recovered: all    # no client stays away, and no service crashes\n"
 		"  - lost: 0\n"
 		"  - duplicated: 0     # remove it if the readers of your records skip repetitions\n");
-	if (r->url && !r->id_from &&
+	if ((r->url || r->send) && !r->id_from &&
 	    (r->arrives.len ? r->arrives.len > 1 : check_has_id(r) && r->databases.len))
 		strbuf_addstr(
 			out,

@@ -24,18 +24,22 @@ struct check_request {
 	const char *image, *client_config, *profiles, *kafka;
 	/* for /bin/sh */
 	struct text_list commands;
-	const char *url, *topic, *method, *key, *body;
+	const char *url, *topic, *send, *method, *key, *body;
 	/* the file that `body` is from; the scenario has only this name */
 	const char *body_file;
 	struct pair_list headers;
 	/* the values of --arrives */
 	struct text_list arrives;
+	/* those of --setup, and the services that they may begin with */
+	struct text_list setup, services;
 	/* services, and the words of --skip */
 	struct text_list databases, ignored, skipped;
 	/* the services in which ids are looked for */
 	struct text_list searched;
 	bool is_exactly_once, has_slow_faults;
 	const char *id_from;
+	/* between two requests; 0: the run fits it to the readers */
+	int64_t every_ns;
 	/* the workload with the path that a run has found; NULL: none has */
 	const struct workload_plan *found;
 };

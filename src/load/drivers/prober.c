@@ -27,6 +27,8 @@ enum { MOST_TURNS = 16 };
  * may pass with the application's start ends the run. */
 #define REFUSED_NS (3 * NS_PER_S)
 #define FAILING_NS (30 * NS_PER_S)
+/* A command may fail for as long as the application starts. */
+#define COMMAND_FAILING_NS (120 * NS_PER_S)
 
 /* Many applications open their port first, and connect to Kafka in this time. Some die of an earlier request. */
 #define CONNECTING_NS (2 * NS_PER_S)
@@ -42,8 +44,11 @@ struct prober {
 	int parts;
 	/* number and due time of its next request; NEVER: the load has not begun */
 	int64_t next, due_ns;
+	/* of the workload: its clients that take turns, its interval, and the last change of that */
+	int turns;
+	int64_t every_ns, every_since_ns;
 	int64_t given_up;
-	/* http, in the warm-up: the last error, since when it is the same, and whether it was reported */
+	/* http, command, in the warm-up: the last error, since when it is the same, and whether it was reported */
 	int error;
 	int64_t error_since_ns;
 	bool is_error_reported;
@@ -203,6 +208,61 @@ static void prober_note_refusal(struct prober *a, const struct request_result *a
 	}
 }
 
+static void prober_note_failed_command(struct prober *a,
+				       const struct request_result *answer)
+{
+	enum { NOT_EXECUTABLE = ERROR_EXIT_CODES + 126, NOT_FOUND };
+	struct client *c = a->client;
+	struct err e = {0};
+	int64_t lasted_ns;
+
+	if (!a->error)
+		a->error_since_ns = answer->done_ns;
+	a->error = answer->error;
+	lasted_ns = answer->done_ns - a->error_since_ns;
+	if (!a->error || lasted_ns < REFUSED_NS || atomic_load(&c->has_died))
+		return;
+	(void)err_set(
+		&e, CODE_REQUEST_REFUSED,
+		"the command of workload '%s' gets no request through (%s); its output ends with '%s'; it must %s",
+		a->plan->name,
+		a->error == CLIENT_ERR_TIMED_OUT ? "no answer" : "it fails",
+		strbuf_text(&a->ask.refusal),
+		a->plan->reads_ids ? "read an id a line, and print and flush 'ID ok'"
+				   : "end with exit code 0");
+	if (a->error == NOT_EXECUTABLE || a->error == NOT_FOUND ||
+	    lasted_ns >= COMMAND_FAILING_NS) {
+		c->end = e;
+		atomic_store(&c->has_died, true);
+	} else if (!a->is_error_reported) {
+		log_warning(e.code, "load",
+			    "%s; waiting, in case the application is still starting",
+			    e.msg);
+		a->is_error_reported = true;
+	}
+}
+
+static bool prober_starts_with_command(const struct prober *a)
+{
+	return a->plan->ask == OPERATION_COMMAND &&
+	       (a->plan->reads_ids || plan_start_phase(a->control->plan) >= 0);
+}
+
+static void prober_note_warm_answer(struct prober *a, const struct request_result *answer)
+{
+	if (a->plan->ask == OPERATION_HTTP)
+		prober_note_refusal(a, answer);
+	else if (prober_starts_with_command(a))
+		prober_note_failed_command(a, answer);
+}
+
+/* An application that starts gets the requests of one client only; the others follow at the usual rate. */
+static bool prober_is_held(const struct prober *a)
+{
+	return (a->plan->ask == OPERATION_HTTP || prober_starts_with_command(a)) &&
+	       a->client->member > 0 && !atomic_load(&a->client->team->is_answered);
+}
+
 /* Sends no request. Returns when the first one is due. */
 static int64_t prober_await_port(struct prober *a)
 {
@@ -223,25 +283,31 @@ static int64_t prober_await_port(struct prober *a)
 	return control_now(a->control) + CONNECTING_NS;
 }
 
+static void prober_await_setup(const struct prober *a)
+{
+	while (operation_is_of_application(a->plan->ask) &&
+	       atomic_load(&a->control->awaits_setup) &&
+	       !control_warmup_is_over(a->control))
+		control_sleep(a->control, INT64_MAX);
+}
+
 static void prober_warm_up(struct client *c)
 {
 	struct prober *a = c->data;
 	bool is_http = a->plan->ask == OPERATION_HTTP;
 	int64_t again = NEVER;
 
+	prober_await_setup(a);
 	if (is_http && c->member == 0 && plan_start_phase(a->control->plan) >= 0)
 		again = prober_await_port(a);
 	while (!control_warmup_is_over(a->control)) {
 		int64_t now = control_now(a->control);
 		int cold = atomic_load(&c->cold);
-		/* An application that starts gets the requests of one client only; the others follow at the usual rate. */
-		bool is_held = is_http && c->member > 0 &&
-			       !atomic_load(&c->team->is_answered);
 		struct request_result answer;
 
-		if (is_held)
-			again = now + c->member * (a->plan->every_ns < WARM_AGAIN_NS
-							   ? a->plan->every_ns
+		if (prober_is_held(a))
+			again = now + c->member * (a->every_ns < WARM_AGAIN_NS
+							   ? a->every_ns
 							   : WARM_AGAIN_NS);
 		if (cold == 0 || (again != NEVER && now < again)) {
 			control_sleep(a->control, INT64_MAX);
@@ -249,8 +315,7 @@ static void prober_warm_up(struct client *c)
 		}
 		again = now + WARM_AGAIN_NS;
 		answer = prober_send_request(a, a->parts - cold, now, true);
-		if (is_http)
-			prober_note_refusal(a, &answer);
+		prober_note_warm_answer(a, &answer);
 		if (answer.outcome != OUTCOME_ACKED)
 			continue;
 		atomic_store(&c->team->is_answered, true);
@@ -259,25 +324,42 @@ static void prober_warm_up(struct client *c)
 	}
 	a->due_ns = atomic_load(&a->control->begin_ns);
 	if (a->due_ns != NEVER)
-		a->due_ns += c->member % count_turns(a->plan) * a->plan->every_ns;
+		a->due_ns += c->member % a->turns * a->every_ns;
+}
+
+/* True: it has a new schedule. */
+static bool prober_follow_interval(struct prober *a)
+{
+	const struct client *c = a->client;
+	int64_t since_ns = atomic_load(&c->team->every_since_ns);
+
+	if (since_ns == a->every_since_ns)
+		return false;
+	a->every_since_ns = since_ns;
+	a->every_ns = atomic_load(&c->team->every_ns);
+	a->due_ns = a->every_ns ? since_ns + c->member % a->turns * a->every_ns
+				: INT64_MAX - 1;
+	return true;
 }
 
 static bool prober_poll(struct client *c)
 {
 	struct prober *a = c->data;
-	int64_t step = count_turns(a->plan) * a->plan->every_ns;
 	struct request_result answer;
 
 	if (a->due_ns == NEVER || a->due_ns >= control_end_ns(a->control))
 		return false;
+	if (prober_follow_interval(a))
+		return true;
 	if (control_now(a->control) < a->due_ns) {
 		control_sleep(a->control, a->due_ns);
 		return true;
 	}
 	answer = prober_send_request(a, a->next++, a->due_ns, false);
-	for (a->due_ns += step;
-	     a->due_ns <= answer.done_ns && a->due_ns < control_end_ns(a->control);
-	     a->due_ns += step)
+	if (!prober_follow_interval(a))
+		a->due_ns += a->turns * a->every_ns;
+	for (; a->due_ns <= answer.done_ns && a->due_ns < control_end_ns(a->control);
+	     a->due_ns += a->turns * a->every_ns)
 		prober_write_missed(a, a->next++, a->due_ns, answer.done_ns);
 	if (request_must_end(&a->ask))
 		a->given_up += answer.outcome == OUTCOME_UNKNOWN;
@@ -316,11 +398,16 @@ static int prober_open(struct client *c, struct err *e)
 			     .control = c->control,
 			     .plan = c->plan,
 			     .place = prober_place(c),
+			     .turns = count_turns(c->plan),
+			     .every_ns = c->plan->every_ns,
 			     .parts = prober_count_targets(c->control, c->plan)};
 	atomic_store(&c->cold, a->parts);
 	request_client_open(&a->ask, c->control, c->plan, a->place);
 	a->ask.ids = (struct id_series){c->plan->id_form, c->control->run_id,
 					(size_t)(c->plan - c->control->plan->workloads)};
+	if (c->plan->reads_ids && request_pipe_open(&a->ask, c->team->pipe, e) < 0)
+		return -1;
+	c->team->pipe = a->ask.pipe;
 	return 0;
 }
 

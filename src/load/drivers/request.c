@@ -1,6 +1,7 @@
 #include "load/drivers/request.h"
 
 #include "base/mem.h"
+#include "model/plan/setup_values.h"
 
 static void add_conn(struct request_client *a, const struct node *n)
 {
@@ -56,11 +57,21 @@ void request_client_close(struct request_client *a)
 		kconn_release(&a->conns[i]);
 	request_http_close(a);
 	request_command_close(a);
+	request_pipe_close(a);
 	request_record_close(a);
 	strbuf_release(&a->refusal);
 	free(a->conns);
 	free(a->own);
 	*a = (struct request_client){0};
+}
+
+char *request_fill(const struct request_client *a, const char *text)
+{
+	char *with_id = request_id_fill(text, &a->ids, a->seq);
+	char *filled = setup_values_fill(&a->control->setup_values, with_id);
+
+	free(with_id);
+	return filled;
 }
 
 struct pair_list request_headers(const struct request_client *a)
@@ -69,7 +80,7 @@ struct pair_list request_headers(const struct request_client *a)
 	struct pair_list all = {0};
 
 	for (size_t i = 0; i < planned->len; i++) {
-		char *value = request_id_fill(planned->item[i].text, &a->ids, a->seq);
+		char *value = request_fill(a, planned->item[i].text);
 
 		pair_list_set(&all, planned->item[i].name, value);
 		free(value);
@@ -162,6 +173,8 @@ void request_run(struct request_client *a, int32_t partition, int64_t until_ns,
 		request_group(a, until_ns, out);
 	else if (a->plan->ask == OPERATION_HTTP)
 		request_http(a, until_ns, out);
+	else if (a->pipe)
+		request_pipe(a, until_ns, out);
 	else if (a->plan->ask == OPERATION_COMMAND)
 		request_command(a, until_ns, out);
 	else if (a->plan->ask == OPERATION_RECORD)

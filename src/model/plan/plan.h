@@ -205,15 +205,19 @@ struct workload_plan {
 
 	/* requests (`ask`); `partition` -1: to all partitions in turn */
 	enum operation ask;
+	/* http, command: the placeholder in the request */
+	enum id_form id_form;
 	int64_t every_ns;   /* interval between two requests */
 	int64_t timeout_ns; /* time limit of a request */
 	bool fresh;         /* a stale response counts as an error */
 	/* The run adds topics and tables to `arrives`, before its first fault. */
 	bool finds_path;
+	/* command: one process gets all ids on its standard input; not recorded */
+	bool reads_ids;
+	/* The run may raise `every_ns` for a slow reader, and has done so; not recorded. */
+	bool fits_rate, was_slowed;
 	/* The scenario has `dead_letters`, so no other place counts as such. */
 	bool names_dead_letters;
-	/* http, command: the placeholder in the request */
-	enum id_form id_form;
 	char *target; /* http: the URL; command: the command; otherwise NULL */
 	char *method; /* http: "GET", ... */
 	char *body;   /* http: content of the request, record: its value; NULL: none */
@@ -329,6 +333,14 @@ struct accepted_finding {
 	char *reason;
 };
 
+/* A command of the user between the start and the first request. Not recorded. */
+struct setup_step {
+	char *run;
+	/* in whose container it runs; NULL: on this machine */
+	char *service;
+	int64_t timeout_ns;
+};
+
 enum node_command { NODE_STOP, NODE_KILL, NODE_START, NODE_COMMANDS };
 
 /* A cluster that is known only by its bootstrap servers. Not recorded. */
@@ -383,6 +395,8 @@ struct plan {
 	char *ignored;
 	struct accepted_finding *accepted;
 	size_t n_accepted;
+	struct setup_step *setup;
+	size_t n_setup;
 	struct topic_plan *topics;
 	size_t n_topics;
 	struct workload_plan *workloads;
