@@ -3,6 +3,7 @@
 
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/secret.h"
 
 #define COLD_LOOK_NS (500 * NS_PER_MS)
 /* Each attempt waits this much longer than the one before. */
@@ -74,8 +75,10 @@ static bool cold_start_again(struct running_scenario *r, const struct node *n,
 		      (c->missed_server && !cold_start_has_worked(r, n));
 	struct err why = {0};
 
+	/* The line may have a value that the set-up has yet to name as a secret. */
 	if (starts)
-		running_announce(r, FACT(COLD_START, n->name, line));
+		running_announce(r, FACT(COLD_START, n->name,
+					 secret_expects_more() ? SECRET_MASK : line));
 	free(line);
 	if (starts && cluster_start(r->cluster, n, &why) < 0) {
 		log_warning(why.code, "run", "%s", why.msg);

@@ -31,7 +31,7 @@ static void rehearsal_set_rates(struct running_scenario *r, bool surveys)
 	for (size_t i = 0; i < r->plan->n_workloads; i++) {
 		const struct workload_plan *w = &r->plan->workloads[i];
 
-		if (w->databases.len && w->every_ns > SURVEY_EVERY_NS)
+		if (w->fits_rate && w->databases.len && w->every_ns > SURVEY_EVERY_NS)
 			load_set_interval(r->load, i,
 					  surveys ? SURVEY_EVERY_NS : w->every_ns);
 	}

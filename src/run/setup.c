@@ -240,7 +240,7 @@ static int setup_warm_up(struct running_scenario *r, struct err *e)
 				   clock_now(&r->clock) < step_ns);
 
 		if (!has_failed)
-			running_restart_services(r, false);
+			running_restart_services(r, rc == 0);
 		if (service_watch_check(&r->services, has_failed, e) < 0 ||
 		    service_watch_check_nodes(&r->services, e) < 0)
 			return -1;

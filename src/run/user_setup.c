@@ -113,8 +113,10 @@ static void step_thread(void *arg)
 {
 	struct step_task *t = arg;
 	const char *const argv[] = {"/bin/sh", "-c", t->step->run, NULL};
-	const struct streamed_command command = {argv, t->step->timeout_ns,
-						 step_on_stdout, t};
+	const struct streamed_command command = {.argv = argv,
+						 .timeout_ns = t->step->timeout_ns,
+						 .on_stdout = step_on_stdout,
+						 .arg = t};
 	const struct host_job job = {.script = t->step->run,
 				     .timeout_ns = t->step->timeout_ns,
 				     .cancel = &t->run->cancel,
