@@ -272,6 +272,7 @@ def reference(kchaos: str, page: str) -> None:
     for root in ("arrival", "replacement", "program", "watched", "application", "capture"):
         pages |= dict.fromkeys(objects_in(root, objects), "results-application.md")
     pages |= dict.fromkeys(objects_in("workload", objects), "results-workloads.md")
+    pages |= dict.fromkeys(objects_in("cluster", objects), "results-cluster.md")
     elsewhere = {name: other for name, other in pages.items() if other != page}
     for name, of in objects.items():
         if name in elsewhere:

@@ -12,7 +12,7 @@ else
 fi
 # From this line on, the pages about results.json are made of the tables.
 mark='<!-- made of the tables of the program: KCHAOS_ACCEPT=1 tests/replay/schema.sh -->'
-for page in results.md results-workloads.md results-application.md; do
+for page in results.md results-workloads.md results-application.md results-cluster.md; do
 	made=$(sed "/^<!-- made of/,\$d" "docs/reference/$page" && echo "$mark" && "$python" -W ignore tests/replay/schema.py --reference "$KCHAOS" "$page")
 	[ ! "${KCHAOS_ACCEPT:-}" ] || echo "$made" >"docs/reference/$page"
 	if diff -u "docs/reference/$page" - <<<"$made" | head -n 20; [ "${PIPESTATUS[0]}" = 0 ]; then

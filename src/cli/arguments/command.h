@@ -25,8 +25,7 @@
 	  "stay until Ctrl-C or the end of piped input, then remove the cluster")                             \
 	X(STRICT, "strict", 0, NULL,                                                                          \
 	  "inconclusive if a value is closer to its limit than its error bar")                                \
-	X(COMPLETE, "complete", 0, NULL,                                                                      \
-	  "inconclusive if something that took part was not checked")                                         \
+	X(COMPLETE, "complete", 0, NULL, "inconclusive if any part was not checked")                          \
 	X(RETRY, "retry", 0, "N",                                                                             \
 	  "repeat, at most N times, a run that a busy machine or a missed query spoilt")                      \
 	X(OUT, "out", 'o', "PATH", "where the results are written")                                           \
@@ -69,13 +68,12 @@
 	X(ID_FROM, "id-from", 0, "MEMBER",                                                                    \
 	  "also follow this id of the JSON response; . is the whole response")                                \
 	X(SLOW_FAULTS, "slow-faults", 0, NULL,                                                                \
-	  "also try a rolling restart, a new address and a long outage")                                      \
+	  "add a rolling restart, a new address, a long outage")                                              \
 	X(TRY_BOOTSTRAP, "try-bootstrap", 0, NULL,                                                            \
-	  "also start the application while its first broker is down")                                        \
+	  "add a start while its first broker is down")                                                       \
 	X(SKIP, "skip", 0, "FAULTS",                                                                          \
 	  "leave out, with commas: refused-writes, database, restart, poison")                                \
-	X(DATA, "data", 0, "MODE",                                                                            \
-	  "data in your own folders and volumes: copy, empty or in-place")                                    \
+	X(DATA, "data", 0, "MODE", "your folders and volumes: copy, empty or in-place")                       \
 	X(YES, "yes", 'y', NULL, "do not ask before traffic may leave the project")                           \
 	X(ADOPT, "adopt", 0, "PROJECT",                                                                       \
 	  "attach to the existing cluster of this Compose project")                                           \

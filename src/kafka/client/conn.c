@@ -219,15 +219,14 @@ enum kconn_event kconn_request_versions(struct kconn *c, int version)
 
 static enum kconn_event negotiated(struct kconn *c)
 {
-	struct wire_reader r = kconn_reply(c);
+	struct wire_reader r = kconn_reply(c), ahead = r;
 	struct err e = {0};
 
+	/* Brokers differ in the rest of this response. */
+	if (wire_get_i16(&ahead) == KERR_UNSUPPORTED_VERSION && c->request.version > 0)
+		return kconn_request_versions(c, 0);
 	if (api_versions_read(&c->versions, &r, &e) < 0)
 		return kconn_fail(c, KCONN_GARBAGE, "%s", e.msg);
-	if (c->versions.error == KERR_UNSUPPORTED_VERSION && c->request.version > 0) {
-		response_release(&api_versions_response, &c->versions);
-		return kconn_request_versions(c, 0);
-	}
 	if (c->versions.error)
 		return kconn_fail(c, KCONN_GARBAGE, "ApiVersions refused: %s",
 				  KERR_TEXT(c->versions.error));

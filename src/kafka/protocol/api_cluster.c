@@ -46,14 +46,9 @@ int api_versions_read(struct api_versions *out, struct wire_reader *r, struct er
 {
 	struct wire_reader ahead = *r;
 
-	/* This response should have the oldest form, whatever was requested. Clients do not rely on that. */
-	if (wire_get_i16(&ahead) == KERR_UNSUPPORTED_VERSION) {
-		*out = (struct api_versions){.error = KERR_UNSUPPORTED_VERSION,
-					     .features_epoch = -1};
+	/* This response has the oldest form, whatever was requested. */
+	if (wire_get_i16(&ahead) == KERR_UNSUPPORTED_VERSION)
 		r->version = 0;
-		(void)response_read(&api_versions_response, r, out, &(struct err){0});
-		return 0;
-	}
 	if (response_read(&api_versions_response, r, out, e) < 0)
 		return -1;
 	if (!api_versions_have_quorum(out) ||
