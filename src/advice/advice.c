@@ -170,7 +170,7 @@ static bool next_steps_are_alike(const struct next_step *a, const struct next_st
 		return false;
 	if (a->kind == ADVICE_NONE)
 		return strcmp(a->text.en, b->text.en) == 0;
-	return !a->of || strcmp(a->of, b->of) == 0;
+	return !a->of || (b->of && strcmp(a->of, b->of) == 0);
 }
 
 void next_steps_add(struct next_steps *all, struct next_step step)

@@ -22,7 +22,7 @@ static struct ids canary_order(const struct topology *t, const struct ids *usabl
 {
 	struct ids order = {0};
 
-	for (size_t i = 0; i < 2 * usable->len; i++) {
+	for (size_t i = 0; usable->len && i < 2 * usable->len; i++) {
 		int32_t id = usable->id[(partition + i) % usable->len];
 
 		if (i >= usable->len || !canary_has_rack(t, &order, id))

@@ -388,6 +388,13 @@ static void teardown_note_failure(struct running_scenario *r, const struct err *
 		running_note(r, FACT(RUN_FAILED, e->msg));
 }
 
+static void teardown_choose_ending(struct running_scenario *r)
+{
+	running_end_health(r);
+	if (atomic_load(&r->signals.must_finish) && r->ending < ENDING_HURRIED)
+		r->ending = ENDING_HURRIED;
+}
+
 int running_teardown(struct running_scenario *r, bool failed, bool *out_recorded,
 		     struct err *e)
 {
@@ -402,9 +409,7 @@ int running_teardown(struct running_scenario *r, bool failed, bool *out_recorded
 	snapshots_end(r->snapshots);
 	r->snapshots = NULL;
 	atomic_store(&r->cancel, true);
-	running_end_health(r);
-	if (atomic_load(&r->signals.must_finish) && r->ending < ENDING_HURRIED)
-		r->ending = ENDING_HURRIED;
+	teardown_choose_ending(r);
 	/* from here on, calls are not interrupted */
 	cluster_set_cancel(r->cluster, NULL);
 	if (!failed && !r->is_overloaded && !r->is_too_small && !r->opts->rehearses &&

@@ -194,8 +194,10 @@ static void service_export_port(struct request_service *s, int port,
 	char *name = xasprintf("KCHAOS_ADDRESS_%s_%d", s->node->name, port);
 
 	for (char *c = name; *c; c++)
-		*c = (char)(isalnum((unsigned char)*c) ? toupper((unsigned char)*c)
-						       : '_');
+		if (*c >= 'a' && *c <= 'z')
+			*c = (char)(*c - 'a' + 'A');
+		else if (!isalnum((unsigned char)*c))
+			*c = '_';
 	free(s->address);
 	s->address = NULL;
 	s->is_sure = false;

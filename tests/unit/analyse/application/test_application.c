@@ -733,17 +733,18 @@ START_TEST(a_group_that_sets_poison_aside_hides_no_stuck_one)
 {
 	static char kind[] = "poison";
 	struct outage stall = {.from_latest_ns = AT(139), .open = true};
-	struct watch_finding groups[] = {{.name = worker,
-					  .is_group = true,
-					  .topics = {other_topics, 1},
-					  .drained = WATCH_NO,
-					  .unended = &stall,
-					  .end_lag = 20,
-					  .end_partition_lag = 20},
-					 {.name = api,
-					  .is_group = true,
-					  .topics = {_i == 2 ? topics : other_topics, 1},
-					  .drained = _i == 1 ? WATCH_NO : WATCH_YES}};
+	struct watch_finding *groups = (struct watch_finding[]){
+		{.name = worker,
+		 .is_group = true,
+		 .topics = {other_topics, 1},
+		 .drained = WATCH_NO,
+		 .unended = &stall,
+		 .end_lag = 20,
+		 .end_partition_lag = 20},
+		{.name = api,
+		 .is_group = true,
+		 .topics = {_i == 2 ? topics : other_topics, 1},
+		 .drained = _i == 1 ? WATCH_NO : WATCH_YES}};
 	struct client_group members[] = {{.name = worker}, {.name = api}};
 	struct captured_client *reader = add_client(api);
 
