@@ -254,18 +254,22 @@ static void observer_run_probe(struct observer *o, struct probe *p, short revent
 static void *observer_run(void *arg)
 {
 	struct observer *o = arg;
+	int64_t worked_ns = NEVER;
 
 	while (o->n_probes && !atomic_load(&o->stop)) {
 		int64_t deadline = observer_prepare_poll(o), now;
 
 		wait_until(o, deadline);
 		now = clock_now(o->clock);
-		observer_publish_gap(o, deadline, now);
+		observer_publish_gap(o, deadline > worked_ns ? deadline : worked_ns, now);
 		observer_handle_wakeup(o);
 		for (size_t i = 0; i < o->n_probes; i++)
 			observer_run_probe(o, &o->probes[i], o->polled[i].revents);
 		if (o->may_have_grown)
 			observer_add_joined(o);
+		/* A probe that runs after a stall sets its next deadline from then on. */
+		worked_ns = clock_now(o->clock);
+		observer_publish_gap(o, now, worked_ns);
 	}
 	return NULL;
 }
