@@ -50,6 +50,7 @@ static void eviction_try_group(struct node_query *a, struct queried_node *n,
 		(void)eviction_describe(a, n, KAPI_CONSUMER_GROUP_DESCRIBE, g->group, &d);
 		g->is_done = n->conn.state == KCONN_READY;
 	}
+	g->has_static_member = d.has_static_member;
 	for (size_t i = 0; g->is_done && i < d.client_ids.len; i++) {
 		if (!text_list_has(&g->client_ids, d.client_ids.items[i].value))
 			continue;
@@ -86,4 +87,13 @@ void admin_evict_members(struct cluster *c, const struct ids *brokers,
 	node_query_init(&a, c, SIDE_BROKER, brokers, timeout_ns);
 	(void)node_query_in_turn(&a, eviction_try_node, &l, &ignored);
 	node_query_release(&a);
+}
+
+bool admin_group_may_be_static(struct cluster *c, const struct ids *brokers,
+			       const char *group)
+{
+	struct group_eviction of_nobody = {.group = group};
+
+	admin_evict_members(c, brokers, &of_nobody, 1, 5 * NS_PER_S);
+	return of_nobody.has_static_member || !of_nobody.is_done;
 }

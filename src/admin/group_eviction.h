@@ -17,10 +17,16 @@ struct group_eviction {
 	size_t removed;
 	/* out: the coordinator has none of them any more */
 	bool is_done;
+	/* out: a member has a group.instance.id */
+	bool has_static_member;
 };
 
 /* Only `brokers` are asked, so that no time is spent on those that are down. */
 void admin_evict_members(struct cluster *c, const struct ids *brokers,
 			 struct group_eviction *groups, size_t n, int64_t timeout_ns);
+
+/* Has a member a group.instance.id? True also without an answer. */
+bool admin_group_may_be_static(struct cluster *c, const struct ids *brokers,
+			       const char *group);
 
 #endif

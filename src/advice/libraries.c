@@ -237,6 +237,7 @@ static struct message library_usual_advice(const struct application_client *c,
 	case PROBLEM_EXIT: break;
 	case PROBLEM_NO_FAILOVER: return MESSAGE_PLAIN(APP_CHANGE_FAILOVER);
 	case PROBLEM_DUAL_WRITE: return MESSAGE_PLAIN(APP_CHANGE_OUTBOX);
+	case PROBLEM_IGNORES_SIGTERM: return MESSAGE_PLAIN(DEPLOY_FIX_SIGNAL);
 	case PROBLEM_WIPED: return MESSAGE_PLAIN(APP_CHANGE_KEEP_DATA);
 	case PROBLEM_COPIES: return MESSAGE_PLAIN(APP_CHANGE_SEND_ONCE);
 	case PROBLEM_UNCHECKED_WRITE: return MESSAGE_PLAIN(APP_CHANGE_PASS_ERROR);
@@ -277,6 +278,10 @@ struct message library_advice(const struct application_client *c,
 	if (p->kind == PROBLEM_CRASH && p->is_outside_kafka)
 		return c->seen && c->seen->fetches ? MESSAGE_PLAIN(APP_CHANGE_OWN_ERROR)
 						   : MESSAGE_PLAIN(APP_CHANGE_THIS_ERROR);
+	if (p->in_deployment && p->in_deployment == p->count)
+		return p->kind == PROBLEM_UNCHECKED_SEND
+			       ? MESSAGE_PLAIN(DEPLOY_FIX_WRITER)
+			       : MESSAGE_PLAIN(DEPLOY_FIX_READER);
 	if (p->has_usual_fix && p->kind == PROBLEM_RESENT)
 		return MESSAGE_PLAIN(APP_CHANGE_NOTHING);
 	if (p->has_usual_fix)

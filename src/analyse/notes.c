@@ -238,7 +238,8 @@ static struct message notes_fatal_error(const struct event *ev)
 
 static void notes_append_event(struct findings *f, const struct event *ev)
 {
-	if (ev->kind == EVENT_NOTE && (fact_id(&ev->fact) == FACT_TABLES_LISTED ||
+	if (ev->kind == EVENT_NOTE && (fact_id(&ev->fact) == FACT_NO_SECOND_INSTANCE ||
+				       fact_id(&ev->fact) == FACT_TABLES_LISTED ||
 				       fact_id(&ev->fact) == FACT_TABLE_TRANSIENT ||
 				       fact_id(&ev->fact) == FACT_TABLE_WRITTEN))
 		return;

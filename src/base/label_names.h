@@ -6,7 +6,7 @@
 
 /* `kchaos down` removes only what has this label */
 #define LABEL_PROJECT "io.kchaos.project"
-/* "node", "service", "network", "volume", "helper", "holder", "outpost", "lock" */
+/* "node", "service", "network", "volume", "helper", "holder", "outpost", "lock", "second-instance" */
 #define LABEL_ROLE            "io.kchaos.role"
 #define LABEL_COMPOSE_PROJECT "com.docker.compose.project"
 /* "false": the service is no node of the tested cluster, whatever its settings are */

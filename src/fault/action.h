@@ -81,6 +81,9 @@ struct action_ctx {
 	void (*client_services)(void *arg, struct ids *out);
 	/* The clients that the capture has seen; the action releases them. NULL: there is none. */
 	struct live_traffic (*copy_traffic)(void *arg);
+	/* Records a line of the output of a service's second instance; `text` NULL: its end. NULL: it is dropped. */
+	void (*log_second_instance)(void *arg, const struct node *service,
+				    int64_t wall_ns, bool is_stderr, const char *text);
 
 	/* Next number for actions within actions; shared. NULL: such actions are not possible here. */
 	atomic_int *next_action;

@@ -65,6 +65,17 @@
 	/* what is wrong */ \
 	X(APP_UNCHECKED, "result of send not checked: {0} accepted {0:request is|requests are} not in {1}, and Kafka had not acknowledged {0:it|them}", \
 	  "результат отправки не проверяется: принятых запросов нет в {1} ({0}), и Kafka их не подтверждала") \
+	X(DEPLOY_IGNORED, "still ran when the grace period after SIGTERM was over, and was killed", \
+	  "не завершился за отведённое после SIGTERM время и был завершён принудительно") \
+	X(DEPLOY_NO_SECOND, "a second instance of {0} ({1})", "второй экземпляр {0} ({1})") \
+	X(DEPLOY_SHARE, "{0} of them in the deployment", "из них при развёртывании: {0}") \
+	X(DEPLOY_ALL, "in the deployment", "при развёртывании") \
+	X(DEPLOY_FIX_SIGNAL, "handle SIGTERM, and let a shell start the process with `exec`", \
+	  "обрабатывайте SIGTERM, а из оболочки запускайте процесс через `exec`") \
+	X(DEPLOY_FIX_READER, "on SIGTERM and when partitions are revoked, finish the work in hand, then commit", \
+	  "при SIGTERM и при отзыве партиций завершайте начатую работу и лишь затем фиксируйте офсеты") \
+	X(DEPLOY_FIX_WRITER, "on SIGTERM, take no more requests, then flush the producer", \
+	  "при SIGTERM прекращайте приём запросов и дожидайтесь отправки всех записей") \
 	X(APP_WIPED, "{0} no longer has what it had before the first fault", \
 	  "на этапе «{0}» больше нет того, что было там до первого отказа") \
 	X(APP_COPIES, "{0} gets identical copies of each request, also without a fault", \

@@ -1,9 +1,11 @@
 /* application.c - what phases and actions need to know about the clients of the user's application. */
 #include "run/run_capture.h"
 
+#include "base/log.h"
 #include "base/mem.h"
 #include "model/plan/path.h"
 #include "model/plan/program.h"
+#include "record/service_log.h"
 
 /* Without the clients of ignored services. `waits` (or NULL) learns their groups. */
 static struct live_traffic application_traffic(const struct running_scenario *r,
@@ -159,4 +161,51 @@ void running_client_services(void *arg, struct ids *out)
 			ids_add_once(out, n->id);
 	}
 	live_traffic_release(&traffic);
+}
+
+static struct service_log *running_second_log(struct running_scenario *r,
+					      const struct node *service)
+{
+	size_t i = (size_t)(service - r->topology->aux_services);
+
+	if (!r->second_logs)
+		r->second_logs = xcalloc(r->topology->n_aux_services,
+					 sizeof(struct service_log *));
+	if (!r->second_logs[i]) {
+		char *name = xasprintf("logs/%s.second.log", service->name);
+		struct err e = {0};
+		struct stream *to = record_stream(r->record, name, &e);
+
+		if (to)
+			r->second_logs[i] = service_log_new(to);
+		else
+			log_debug("run", "%s", e.msg);
+		free(name);
+	}
+	return r->second_logs[i];
+}
+
+void running_log_second_instance(void *arg, const struct node *service, int64_t wall_ns,
+				 bool is_stderr, const char *text)
+{
+	struct running_scenario *r = arg;
+	struct service_log *log = running_second_log(r, service);
+
+	if (!log || !text)
+		service_log_flush(log);
+	else
+		service_log_add(
+			log,
+			wall_ns == NEVER || !r->engine
+				? clock_now(&r->clock)
+				: engine_watch_place(r->engine, service->id, wall_ns),
+			is_stderr, text);
+}
+
+void running_free_second_logs(struct running_scenario *r)
+{
+	for (size_t i = 0; r->second_logs && i < r->topology->n_aux_services; i++)
+		service_log_free(r->second_logs[i]);
+	free(r->second_logs);
+	r->second_logs = NULL;
 }

@@ -138,7 +138,8 @@ static void action_task_init(struct action_task *t, struct running_scenario *r, 
 				     .change_clients = phase_change_clients,
 				     .running_members = phase_running_members,
 				     .client_services = running_client_services,
-				     .copy_traffic = running_copy_traffic};
+				     .copy_traffic = running_copy_traffic,
+				     .log_second_instance = running_log_second_instance};
 }
 
 /* From such a phase on, the run only watches, so that a signal need not discard the verdict. */

@@ -71,6 +71,8 @@ struct running_scenario {
 	struct watched *watched_before;
 	struct client_waits client_waits;
 	struct service_watch services;
+	/* of second instances, as the other services; or NULL. Written by one action at a time. */
+	struct service_log **second_logs;
 	/* cold_start.c: one for each other service, or NULL; and when they were last inspected */
 	struct cold_start *cold_starts;
 	int64_t cold_seen_ns;
@@ -204,6 +206,9 @@ void running_note_timeout(struct running_scenario *r);
 /* For action_ctx.client_services; from any thread. */
 void running_client_services(void *arg, struct ids *out);
 struct live_traffic running_copy_traffic(void *arg);
+void running_log_second_instance(void *arg, const struct node *service, int64_t wall_ns,
+				 bool is_stderr, const char *text);
+void running_free_second_logs(struct running_scenario *r);
 
 /* ---- cold_start.c: services that end before the application has started are started again ---- */
 

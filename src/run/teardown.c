@@ -265,6 +265,7 @@ static void teardown_stop_load(struct running_scenario *r)
 	running_stop_watch(r);
 	running_free_arrivals(r);
 	running_free_writes(r);
+	running_free_second_logs(r);
 	client_waits_release(&r->client_waits);
 	load_stop(r->load);
 	r->load = NULL;

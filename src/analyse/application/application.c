@@ -340,6 +340,7 @@ void find_application(struct findings *f, const struct records *records)
 	find_poisoned_readers(f, a);
 	find_client_returns(f, a);
 	find_failovers(f, a);
+	find_deployment_warnings(f, a);
 	find_frameworks(f, a);
 	find_buffered_requests(f, records, a);
 	find_checklist(f, a);

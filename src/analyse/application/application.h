@@ -31,6 +31,7 @@
 	X(WIPED, "emptied-store", "lost")              \
 	X(COPIES, "identical-copies", "")              \
 	X(DUAL_WRITE, "dual-write", "dual_writes")     \
+	X(IGNORES_SIGTERM, "ignores-sigterm", "")      \
 	X(POISON, "poison", "")                        \
 	X(REPROCESSED, "processed-twice", "duplicated")
 
@@ -52,6 +53,8 @@ struct client_problem {
 	bool has_usual_fix;
 	/* records or ids; 0: it is not about them */
 	uint64_t count;
+	/* how many of them a deployment has caused */
+	uint64_t in_deployment;
 	struct message text;
 	/* On a path with branches: the stage that has the damage; else none. */
 	struct message place;
@@ -209,10 +212,19 @@ void find_checklist(const struct findings *f, struct application *a);
 /* Would the run have shown it in each client of that service? */
 bool accepted_bug_was_tried(const struct findings *f, const struct accepted_finding *x);
 void find_client_returns(const struct findings *f, struct application *a);
+/* The deployment of which the action is a step, or NULL. */
+const struct action_finding *deployment_around(const struct findings *f,
+					       const struct action_finding *step);
+/* After find_client_returns(). */
+void find_deployment_warnings(const struct findings *f, struct application *a);
 void find_frameworks(const struct findings *f, struct application *a);
 /* After find_client_returns(). */
 void find_failovers(const struct findings *f, struct application *a);
 bool findings_try_failover(const struct findings *f);
+/* Adds the problem that its idempotence, or the lack of it, makes of `n` duplicates. */
+struct client_problem *client_add_duplicates(struct application_client *c, uint64_t n);
+/* What the ids of requests show; a step of find_record_problems(). */
+void find_hop_problems(const struct findings *f, struct application *a);
 void find_record_problems(const struct findings *f, struct application *a);
 
 #endif

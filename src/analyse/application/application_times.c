@@ -121,7 +121,7 @@ bool client_was_killed_in_hang(const struct findings *f,
 								a->phase, a->action);
 
 		if (a->traits & ACTION_RESTARTS_APPLICATION && !a->failed && planned &&
-		    action_num(planned, "hang") &&
+		    params_get(&planned->params, "hang") &&
 		    client_next_touched_ns(f, c, a->requested_ns) <= a->done_ns)
 			return true;
 	}

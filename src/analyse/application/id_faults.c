@@ -1,6 +1,7 @@
 /* id_faults.c - the fault that has lost or duplicated an id. */
 #include "analyse/application/id_lookup.h"
 
+#include "analyse/application/application.h"
 #include "analyse/application/stalls.h"
 #include "analyse/common/faults.h"
 #include "base/mem.h"
@@ -64,6 +65,7 @@ static bool action_reaches_reader(const struct findings *f,
 				  struct span *out)
 {
 	const struct stage_source *reader = subject;
+	const struct action_finding *deployment = deployment_around(f, a);
 	struct span before;
 	int64_t most = (f->end_ns - f->begin_ns) / reader->request_every_ns,
 		backlog_ns = 0;
@@ -86,6 +88,9 @@ static bool action_reaches_reader(const struct findings *f,
 		    b->done_ns < a->requested_ns)
 			out->from_ns = ns_max(out->from_ns, b->done_ns);
 	out->to_ns = a->effective_ns == NEVER ? a->requested_ns : a->effective_ns;
+	if (deployment) /* its second instances join before the stop, and end after it */
+		*out = (struct span){ns_min(out->from_ns, deployment->requested_ns),
+				     deployment->done_ns};
 	return true;
 }
 

@@ -184,6 +184,24 @@ static bool check_follows_reader(const struct check_request *r)
 		(r->topic || !str_starts(r->arrives.items[0], "topic:")));
 }
 
+static void check_add_deployment(const struct check_request *r, struct strbuf *out)
+{
+	bool has_second = check_follows_reader(r) &&
+			  !text_list_has(&r->skipped, "second-instance");
+
+	if (text_list_has(&r->skipped, "deployment"))
+		return;
+	strbuf_addf(
+		out,
+		"  # On SIGTERM, the application has to finish the work that it has in hand.\n"
+		"  - name: deployment\n"
+		"    optional: true\n"
+		"    do:\n"
+		"      - deploy: {second_instance: %s, evict: true}\n"
+		"    until: {clients: served, timeout: 75s}\n\n",
+		has_second ? "true" : "false");
+}
+
 /* Without ids a kill of the application shows nothing. */
 void check_add_phases(const struct check_request *r, struct strbuf *out)
 {
@@ -204,8 +222,10 @@ void check_add_phases(const struct check_request *r, struct strbuf *out)
 	check_add_database(&databases, out);
 	if (restarts && check_follows_reader(r))
 		check_add_kill(&databases, out);
-	if (restarts && (r->arrives.len || check_finds_path(r)))
+	if (restarts && (r->arrives.len || check_finds_path(r))) {
 		strbuf_addstr(out, check_kill_in_hang);
+		check_add_deployment(r, out);
+	}
 	if (r->bootstrap_node)
 		check_add_bootstrap(r->bootstrap_node, out);
 	if (!text_list_has(&r->skipped, "poison"))

@@ -113,13 +113,21 @@ static void group_read_classic_assignment(struct wire_reader r,
 	}
 }
 
+static void group_read_instance(struct wire_reader *r, struct group_description *d)
+{
+	char *instance = wire_get_nullable_str(r);
+
+	d->has_static_member |= instance && *instance;
+	free(instance);
+}
+
 static void group_read_classic_member(struct wire_reader *r, struct group_description *d)
 {
 	char *member = wire_get_nullable_str(r);
 	const uint8_t *assignment;
 	uint32_t len;
 
-	wire_skip_bytes(r); /* instance */
+	group_read_instance(r, d);
 	group_read_client(r, member, d);
 	free(member);
 	wire_skip_bytes(r); /* subscription */
@@ -146,8 +154,9 @@ static void group_read_member(struct wire_reader *r, struct group_description *d
 {
 	char *member = wire_get_nullable_str(r);
 
-	group_skip_texts(r, 2); /* instance, rack */
-	(void)wire_get_i32(r);  /* epoch */
+	group_read_instance(r, d);
+	wire_skip_bytes(r);    /* rack */
+	(void)wire_get_i32(r); /* epoch */
 	group_read_client(r, member, d);
 	free(member);
 	group_skip_texts(r, wire_get_count(r, 1) + 1); /* topics, and their pattern */
@@ -269,8 +278,9 @@ static void streams_read_member(struct wire_reader *r, const struct text_list *p
 {
 	char *member = wire_get_nullable_str(r);
 
-	(void)wire_get_i32(r);  /* epoch */
-	group_skip_texts(r, 2); /* instance, rack */
+	(void)wire_get_i32(r); /* epoch */
+	group_read_instance(r, d);
+	wire_skip_bytes(r); /* rack */
 	group_read_client(r, member, d);
 	free(member);
 	(void)wire_get_i32(r); /* epoch of the topology */

@@ -47,6 +47,7 @@ struct assigned_topic {
 
 struct group_description {
 	int16_t error;
+	bool has_static_member;
 	/* "Stable", "Empty", ...; DescribeGroups says "Dead" of a group of the newer protocol */
 	char *state;
 	/* "CLIENT-ID@HOST" for each member */

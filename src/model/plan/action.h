@@ -61,6 +61,8 @@ enum action_trait {
 	ACTION_SCALES_GROUP = 1 << 25,
 	/* Its `topic` has `to` partitions afterwards. */
 	ACTION_ADDS_PARTITIONS = 1 << 26,
+	/* Its inner actions stop the application with SIGTERM. */
+	ACTION_DEPLOYS = 1 << 27,
 };
 
 struct action_type {

@@ -18,6 +18,8 @@
 	X(RUN_FAILED, "run_failed", "{error}", NULL) \
 	X(TOO_MANY_WATCHED, "too_many_watched", "too many groups or partitions to watch", \
 	  "слишком много групп или партиций для наблюдения") \
+	X(NO_SECOND_INSTANCE, "no_second_instance", "no second instance of {service}: {why}", \
+	  "второго экземпляра {service} нет: {why}") \
 	X(NODE_WAS_DOWN, "node_was_down", "{node} was not running when kchaos attached to the cluster; it is not changed", \
 	  "{node} не работал, когда kchaos подключился к кластеру, и оставлен как есть") \
 	X(VARIABLES_IGNORED, "variables_ignored", "cluster.variables of the scenario have no effect, because the cluster is adopted and keeps its settings", \

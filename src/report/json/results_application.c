@@ -16,12 +16,14 @@ struct advised_problem {
 
 static const struct json_row client_problem_rows[] = {
 	{"kind", VALUE_AT(struct advised_problem, kind),
-	 "crash, exit, never-back, one-bootstrap, unchecked-send, acks-1 (also acks=0), lost-with-acks-all, no-idempotence, sent-again, early-commit, skipped-after-error, unchecked-write, emptied-store, identical-copies, dual-write, no-failover, poison or processed-twice"},
+	 "crash, exit, never-back, one-bootstrap, unchecked-send, acks-1 (also acks=0), lost-with-acks-all, no-idempotence, sent-again, early-commit, skipped-after-error, unchecked-write, emptied-store, identical-copies, dual-write, no-failover, ignores-sigterm, poison or processed-twice"},
 	{"risk", VALUE_AT(struct advised_problem, problem.is_risk),
 	 "a warning: the client's settings allow it but it did not happen, or it fails no expectation"},
 	{"accepted", VALUE_AT(struct advised_problem, is_accepted), NULL},
 	{"count", VALUE_AT(struct advised_problem, problem.count),
 	 "records or ids; 0 if it is not about them"},
+	{"in_deployment", VALUE_AT(struct advised_problem, problem.in_deployment),
+	 "how many of them a deployment has caused"},
 	{"text", VALUE_AT(struct advised_problem, problem.text.en), NULL},
 	{"change", VALUE_OR_NULL(struct advised_problem, change.en),
 	 "what to change, in the words of its library"},

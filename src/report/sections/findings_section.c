@@ -113,6 +113,12 @@ static void story_add_problem(struct sentences *all, const struct findings *f,
 			    problem_cause(c, p));
 	if (p->place.en)
 		message_append(&m, "", MESSAGE(ABOUT, message_copy(&p->place)));
+	if (p->in_deployment)
+		message_append(&m, ", ",
+			       p->in_deployment == p->count
+				       ? MESSAGE_PLAIN(DEPLOY_ALL)
+				       : MESSAGE(DEPLOY_SHARE,
+						 message_number(p->in_deployment)));
 	if (accepted && accepted->reason)
 		m = MESSAGE(ACCEPTED_REASON, m, message_text(accepted->reason));
 	if (accepted)

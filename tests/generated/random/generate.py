@@ -380,7 +380,7 @@ def application_procedures() -> list[list[Mapping]]:
     """add_subjects() adds what they act on."""
     return [
         [{"fail-database": "store"}],
-        [{"restart-application": {"hang": "2s"}}],
+        [{"restart-application": {"hang": "2s"}}, {"deploy": {"second_instance": False}}],
         [by_tool("topics", "--create --topic mail"), {"wait": "3s"}, {"poison": "mail"}],
     ]
 

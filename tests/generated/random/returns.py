@@ -14,7 +14,7 @@ from cluster import ACCURACY, Cluster
 
 # A client that is silent for so long has not come back. A shorter silence than a moment is none.
 PATIENCE, MOMENT = 50 * SECOND, 5 * SECOND
-CLIENT_ACTIONS = ("restart-application", "stop-client", "kill-client", "pause-client")
+CLIENT_ACTIONS = ("restart-application", "deploy", "stop-client", "kill-client", "pause-client")
 
 
 class Returns:

@@ -87,6 +87,7 @@ phases:
       - slow-client: {workload: ledger, each_record: 50ms, for: 10ms}
       - start-client: ledger
       - restart-application
+      - deploy
       - restart-application: {hang: 10ms}
       - refuse-writes: {topic: payments, for: 20ms}
       - scale-group: {workload: ledger, members: 3, for: 10ms}

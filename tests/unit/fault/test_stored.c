@@ -16,7 +16,7 @@ static const char not_stored[] =
 	"stop start kill pause unpause restart rolling-restart crash-loop cpu memory partition loss "
 	"lose-responses rate delay reorder-packets duplicate-packets corrupt-packets disconnect connect "
 	"stop-engine kill-engine start-engine burst stop-client kill-client pause-client slow-client "
-	"start-client scale-group restart-application wait note heal repeat storm";
+	"start-client scale-group restart-application deploy wait note heal repeat storm";
 
 static struct torture t;
 static struct err e;

@@ -1,0 +1,55 @@
+/*
+ * application_parts.h - the user's programs and the services that are clients of Kafka, for the actions that end and start
+ * them together. Private to fault/.
+ *
+ * Owner: the caller; application_parts_release(). Threads: the action's. Fails: as chain.h.
+ */
+#ifndef FAULT_APPLICATION_PARTS_H
+#define FAULT_APPLICATION_PARTS_H
+
+#include "fault/chain.h"
+
+/* clang-format off */
+#define APPLICATION_KEYS \
+	{"evict", FIELD_BOOL, 0, "false", NULL, \
+	 "remove the killed members from their consumer groups, so that these do not wait for the session timeout; needs a capture"}, \
+	{"except", FIELD_TEXT, 0, NULL, NULL, \
+	 "services and programs that are left alone, separated by commas"}
+/* clang-format on */
+
+struct application_parts {
+	struct text_list services, programs;
+};
+void application_parts_release(struct application_parts *p);
+
+/* Those that run now. Fails if there is none. */
+int application_find_parts(const struct action_ctx *ctx, const struct action_plan *a,
+			   struct application_parts *out, struct err *e);
+void application_append_names(const struct text_list *names, struct strbuf *out);
+
+/* The caller releases both. */
+struct text_list application_groups(const struct plan *plan,
+				    const struct application_parts *p,
+				    const struct live_traffic *t);
+struct ids application_running_brokers(const struct action_ctx *ctx);
+
+/* Runs an inner action with one key. */
+int application_step(struct chain *s, const char *kind, const char *key,
+		     const char *value, struct err *e);
+/* Ends each part with the action of its kind. */
+int application_end(struct chain *s, const char *of_program, const char *of_service,
+		    const struct application_parts *p, struct err *e);
+/* The last step of the chain. */
+int application_start_again(struct chain *s, const struct action_plan *a,
+			    const struct application_parts *p, struct strbuf *text,
+			    struct err *e);
+
+/* For action_row.fits, .possible and .has_subject. */
+int application_is_known(const struct plan *plan, const struct action_plan *a,
+			 struct err *e);
+int application_check_exceptions(struct action_ctx *ctx, const struct action_plan *a,
+				 struct err *e);
+int application_has_parts(struct action_ctx *ctx, const struct action_plan *a,
+			  struct err *e);
+
+#endif
