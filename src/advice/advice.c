@@ -1,4 +1,4 @@
-/* advice.c - the kinds of advice, and which ones are looked for after which expectation. */
+/* advice.c - the kinds of advice, and which of them apply to each failed expectation. */
 #include "advice/evidence.h"
 
 #include "analyse/application/subject.h"
@@ -49,7 +49,7 @@ const struct advice_row advice_rows[ADVICE_KINDS] = {
 static const struct advice_lookup {
 	const char *expectation;
 	void (*search)(struct advice_search *s);
-	/* MSG_COUNT: the result of the expectation has the next step. */
+	/* MSG_COUNT: no hint, because the expectation's own result says what to do. */
 	enum msg_id where;
 } advice_lookups[] = {
 	{"outage", advise_on_outages, MSG_LOOK_AT_OUTAGES},
@@ -266,7 +266,7 @@ static bool advise_on_lost_voter(struct advice_search *s)
 	return n != NULL;
 }
 
-/* Nobody gains by a change of a topic that kchaos has deleted. True: there was such a step. */
+/* Removes advice about the canary topic, which kchaos has deleted. Returns whether there was any. */
 static bool advice_drop_canary(struct advice_search *s)
 {
 	const struct topic_plan *canary = plan_canary(s->plan);
@@ -292,7 +292,7 @@ struct next_steps next_steps_of(const struct findings *f, const struct expect_re
 
 	if (j->verdict != VERDICT_FAIL)
 		return s.found;
-	/* The lines about the whole cluster name the setting and its remedy. */
+	/* The report's list of the cluster's weaknesses already names the setting and its fix. */
 	if (strcmp(x->kind, "partitions") == 0 && f->design.n_weaknesses)
 		return s.found;
 	if (strcmp(x->kind, "quorum") == 0 && x->phase >= 0 && advise_on_lost_voter(&s))

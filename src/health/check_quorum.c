@@ -1,16 +1,17 @@
 /*
  * check_quorum.c - is there an active controller, and do the voters follow it?
  *
- * Two signs count: the quorum's own report, which needs an ACL and may hang in a broker after an election; and the
- * metadata of the brokers, to which a controller adds a record twice a second. Silence counts only where there was a sign.
+ * There are two sources. DescribeQuorum needs an ACL, and may hang in a broker after an election. The metadata offset of
+ * the brokers grows, because an active controller adds a record twice a second. A source that stops is a symptom only if
+ * it has worked before.
  */
 #include "admin/node_description.h"
 #include "health/look.h"
 #include "model/cluster/quorum_report.h"
 
-/* So many looks in a row with new metadata show that it moves by itself. */
+/* The metadata offset counts as a source once it has grown in this many looks in a row. */
 enum { STEADY_MOVES = 3 };
-/* After so many missing reports of a quorum that works, no wait is for one. */
+/* If DescribeQuorum fails this often in a row while the metadata grows, waits stop requiring its response. */
 enum { MISSED_REPORTS_MOST = 15 };
 
 struct quorum_signs {
@@ -95,7 +96,7 @@ static enum truth quorum_by_metadata(const struct look *l, struct quorum_signs *
 		s->moves = has_moved ? s->moves + 1 : 0;
 	if (!n || n->metadata_offset < 0 || s->moves < STEADY_MOVES)
 		return TRUTH_UNKNOWN;
-	/* A look that was asked for may come before the next record. */
+	/* An extra look may come before the controller's next record, so growth in the last second counts. */
 	return has_moved || l->now_ns - NS_PER_S < n->metadata_moved_ns ? TRUTH_YES
 									: TRUTH_NO;
 }

@@ -1,5 +1,5 @@
 /*
- * look.h - one look at one side of a cluster's health. Private to health/.
+ * look.h - a look is one run of one health check, such as that of the quorum. Private to health/.
  *
  * A check gets what the others have found, asks the brokers, and notes all its symptoms that are there now. The monitor
  * turns the differences into events. Each check has its own thread and state, so that no timeout delays another one.
@@ -14,14 +14,14 @@
 
 /* How long a client waits for a connection or a small response. */
 #define LOOK_ANSWER_NS (2 * NS_PER_S)
-/* The same where new connections are judged, because a login may take a broker seconds. */
+/* The limit for checks of new connections: authentication may take a broker seconds. */
 #define LOOK_LOGIN_NS (4 * NS_PER_S)
 
 /* Which brokers have replicas. */
 struct holdings {
 	/* of visible topics other than the canary */
 	struct ids holders;
-	/* They had some, and have none now. While topics are hidden, the canary's count here. */
+	/* They had replicas, and have none now. While topics are hidden, replicas of the canary count, too. */
 	struct ids drained;
 	/* They have some, but none in sync. With ZooKeeper, a broker stays listed like this while it shuts down. */
 	struct ids resigned;
@@ -36,18 +36,18 @@ struct look {
 	struct holdings holdings;
 	int64_t now_ns;
 	bool hides_topics;
-	/* What it finds is the state at the start. */
+	/* The first look records the state at the start. */
 	bool is_first;
-	/* Somebody waits for a whole look. */
+	/* A wait needs a complete look, so the check must skip nothing. */
 	bool is_wanted;
 
 	/* ---- found ---- */
-	/* It has left something out, so no wait ends by it. */
+	/* The check has skipped something, so this look cannot end a wait. */
 	bool is_partial;
-	/* The SYMPTOM_BITs that it has decided. The others stay as they were. */
+	/* The SYMPTOM_BITs that this look has decided. The others stay as they were. */
 	unsigned decided;
 	struct health seen;
-	/* from its start to that of the next one; a second unless the check changes it */
+	/* from the start of this look to that of the next one; a second unless the check changes it */
 	int64_t pause_ns;
 };
 
@@ -69,7 +69,7 @@ void look_release(struct look *l);
 const struct ids *look_listed(const struct look *l);
 /* Does it respond to the observer? */
 bool look_answers(const struct look *l, int32_t broker);
-/* Is it known to have no replicas? For hidden topics, the word of the user counts. */
+/* Is it known to have no replicas? If topics are hidden, it must have been drained, or be named as leaving. */
 bool look_is_empty(const struct look *l, int32_t broker);
 /* The first listed broker from index `turn` on that responds and has current metadata. NO_NODE: none. */
 int32_t look_choose_broker(const struct look *l, size_t turn);

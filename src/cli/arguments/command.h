@@ -84,10 +84,10 @@
 	X(ALLOW_DEGRADED, "allow-degraded", 0, NULL,                                                          \
 	  "do so although a node is down or a replica is out of sync")                                        \
 	X(RESTARTS, "restarts", 0, "N",                                                                       \
-	  "wait until so many brokers, or all, have restarted or are replaced")                               \
+	  "wait until N brokers, or all, have restarted or are replaced")                                     \
 	X(LEAVING, "leaving", 0, "IDS", "brokers that are to be removed, with commas")                        \
 	X(CALM, "calm", 0, "TIME",                                                                            \
-	  "end after so long without trouble (default 2s; with --restarts 30s)")                              \
+	  "end after TIME without trouble (default 2s; with --restarts 30s)")                                 \
 	X(FOR, "for", 0, "TIME",                                                                              \
 	  "measure for this time, or until the command ends if that is later")                                \
 	X(MAX_OUTAGE, "max-outage", 0, "TIME",                                                                \
@@ -118,7 +118,7 @@
 	X(THEN, "then", 0, "NODES",                                                                           \
 	  "nodes that stop or fail afterwards, one after the other")                                          \
 	X(WAIT, "wait", 0, "TIME",                                                                            \
-	  "ask again until the answer is safe, at most so long: 90s, 10m")                                    \
+	  "ask again until the answer is safe, for at most TIME: 90s, 10m")                                   \
 	X(IGNORE, "ignore", 0, "NAMES", "what is not to be judged, with commas")                              \
 	X(ORDER, "order", 0, NULL, "print a rolling restart's order, in batches")                             \
 	X(REASSIGNMENT, "reassignment", 0, "FILE",                                                            \
