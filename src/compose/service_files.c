@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
+#include "base/word_list.h"
 
 enum { FOLDERS_DEEP = 2 };
 
@@ -93,6 +94,7 @@ struct folder_walk {
 	const char *ending;
 	struct text_list *out;
 	int left; /* entries that may still be looked at */
+	bool skips_libraries;
 };
 
 /* What is in a folder, sorted, without what is hidden. */
@@ -112,16 +114,69 @@ static void list_folder(struct folder_walk *w, const char *path, struct text_lis
 	text_list_sort(out);
 }
 
+static bool folder_is_of_libraries(const char *source, const char *target)
+{
+	static const char names[] =
+		"node_modules bower_components site-packages dist-packages";
+	/* of a virtual environment, Conda, Go and Composer */
+	static const char *const markers[] = {"pyvenv.cfg", "conda-meta/history",
+					      "modules.txt", "composer/installed.json"};
+	const char *name = path_last(source);
+	bool is = word_list_has(names, name) || word_list_has(names, path_last(target));
+
+	/* A project may be its own environment, so a marker alone is not enough. */
+	for (size_t i = 0; !is && i < ARRAY_LEN(markers) &&
+			   word_list_has("vendor venv .venv env", name);
+	     i++) {
+		char *path = path_join(source, markers[i]);
+
+		is = is_regular(path);
+		free(path);
+	}
+	return is;
+}
+
+/* Adds the entries of `dir` that pip has installed for one package. The user's own code may lie beside them. */
+static void add_installed_names(const char *dir, const char *dist_info,
+				struct text_list *out)
+{
+	char *path = xasprintf("%s/%s/RECORD", dir, dist_info);
+	struct strbuf text = STRBUF_INIT;
+	struct err ignored = {0};
+
+	if (is_regular(path))
+		(void)file_read(path, SERVICE_FILE_MAX, &text, &ignored);
+	for (const char *line = strbuf_text(&text);
+	     *line && out->len < SERVICE_FOLDER_MAX;) {
+		char *name = xstrndup(line, strcspn(line, "/,\n"));
+
+		text_list_add_once(out, name);
+		free(name);
+		line += strcspn(line, "\n");
+		line += *line == '\n';
+	}
+	strbuf_release(&text);
+	free(path);
+}
+
 static void walk_folder(struct folder_walk *w, const char *source, const char *target,
 			int depth)
 {
-	struct text_list names = {0};
+	struct text_list names = {0}, installed = {0};
 
+	if (w->skips_libraries && folder_is_of_libraries(source, target))
+		return;
 	list_folder(w, source, &names);
+	for (size_t i = 0; w->skips_libraries && i < names.len; i++)
+		if (str_ends(names.items[i], ".dist-info"))
+			add_installed_names(source, names.items[i], &installed);
 	for (size_t i = 0; i < names.len; i++) {
-		char *inner = path_join(source, names.items[i]);
-		char *seen = path_join(target, names.items[i]);
+		char *inner, *seen;
 
+		if (text_list_has(&installed, names.items[i]))
+			continue;
+		inner = path_join(source, names.items[i]);
+		seen = path_join(target, names.items[i]);
 		if (!is_regular(inner) && depth < FOLDERS_DEEP)
 			walk_folder(w, inner, seen, depth + 1);
 		else if (str_ends(seen, w->ending) && is_regular(inner))
@@ -130,17 +185,19 @@ static void walk_folder(struct folder_walk *w, const char *source, const char *t
 		free(seen);
 	}
 	text_list_release(&names);
+	text_list_release(&installed);
 }
 
 void folder_files_list(const char *dir, struct text_list *out)
 {
-	walk_folder(&(struct folder_walk){"", out, SERVICE_FOLDER_MAX}, dir, "", 0);
+	walk_folder(&(struct folder_walk){"", out, SERVICE_FOLDER_MAX, false}, dir, "",
+		    0);
 }
 
-void service_files_list(const struct service *s, const char *ending,
+static void walk_mounts(const struct service *s, const char *ending, bool skips_libraries,
 			struct text_list *out)
 {
-	struct folder_walk w = {ending, out, SERVICE_FOLDER_MAX};
+	struct folder_walk w = {ending, out, SERVICE_FOLDER_MAX, skips_libraries};
 
 	for (size_t i = 0; i < s->files.len; i++)
 		if (str_ends(s->files.items[i].key, ending))
@@ -159,6 +216,17 @@ void service_files_list(const struct service *s, const char *ending,
 			free(target);
 		}
 	}
+}
+
+void service_files_list(const struct service *s, const char *ending,
+			struct text_list *out)
+{
+	walk_mounts(s, ending, false, out);
+}
+
+void service_own_files_list(const struct service *s, struct text_list *out)
+{
+	walk_mounts(s, "", true, out);
 }
 
 /* ---- variables in texts ---- */

@@ -39,6 +39,9 @@ enum { SERVICE_FOLDER_MAX = 2000 };
 void service_files_list(const struct service *s, const char *ending,
 			struct text_list *out);
 
+/* All of them but installed libraries, such as node_modules. These do not use up the limit. */
+void service_own_files_list(const struct service *s, struct text_list *out);
+
 /* Likewise all files of a folder of this machine, as paths from it. */
 void folder_files_list(const char *dir, struct text_list *out);
 
