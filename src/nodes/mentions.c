@@ -69,7 +69,7 @@ static void add_mounted_files(struct strbuf *out, const struct service *s)
 {
 	struct text_list paths = {0};
 
-	service_files_list(s, "", &paths);
+	service_own_files_list(s, &paths);
 	for (size_t i = 0; i < paths.len && out->len < CONFIG_TEXT_MAX; i++) {
 		const char *path = paths.items[i];
 		const struct mount_map *m = mounts_find(s->spec.mounts, s->spec.n_mounts,

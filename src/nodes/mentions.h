@@ -1,7 +1,8 @@
 /*
  * mentions.h - the hosts and ports that a service names in its variables, commands and mounted files.
  *
- * What is inside its image is not seen. Owner: the caller. Threads: any. Fails: never; an unreadable file is skipped.
+ * What is inside its image or in installed libraries is not seen.
+ * Owner: the caller. Threads: any. Fails: never; an unreadable file is skipped.
  */
 #ifndef NODES_MENTIONS_H
 #define NODES_MENTIONS_H

@@ -1,9 +1,11 @@
 /* Addresses of a Kafka or a database that the project does not start. */
 #include "nodes/outside.h"
 
+#include "base/file.h"
 #include "base/mem.h"
 #include "compose/port_reservation.h"
 #include "replace_kit.h"
+#include "scratch.h"
 #include "unit.h"
 
 #define OTHER_SERVICES                                                                                                         \
@@ -101,6 +103,47 @@ START_TEST(a_mounted_file_counts_without_its_comments_and_defaults)
 }
 END_TEST
 
+static const struct mounted_row {
+	/* a file with an address, and one that lists pkg/ */
+	const char *file, *marker, *mounted;
+	bool counts;
+} mounted_rows[] = {
+	{"node_modules/pkg/a.js", "list", "", false},
+	{"node_modules/pkg/a.js", "list", "node_modules", false},
+	{"site-packages/pkg/a.py", "list", "", false},
+	{"vendor/pkg/a.go", "vendor/modules.txt", "", false},
+	{"vendor/pkg/a.go", "list", "", true},
+	{"pkg/a.py", "pkg-1.dist-info/RECORD", "", false},
+	{"own/a.py", "pkg-1.dist-info/RECORD", "", true},
+	{"a.py", "pyvenv.cfg", "", true},
+};
+
+static void write_mounted(const char *dir, const char *name, const char *text)
+{
+	char *path = path_join(dir, name), *folder = path_dir(path);
+	struct err e = {0};
+
+	ck_assert_int_eq(file_make_dirs(folder, &e), 0);
+	ck_assert_int_eq(file_write_atomic(path, text, strlen(text), &e), 0);
+	FREE_TEXTS(path, folder);
+}
+
+START_TEST(installed_libraries_do_not_count)
+{
+	const struct mounted_row *row = &mounted_rows[_i];
+	char *dir = scratch_dir();
+	char *text = xasprintf(CONFLUENT "  app: {image: app, volumes: ['%s/%s:/app']}\n",
+			       dir, row->mounted);
+
+	write_mounted(dir, row->file, "connect('redis://x.invalid:6379')\n");
+	write_mounted(dir, row->marker, "other.py,,\npkg/a.py,,");
+	compose_kit_load(text, &kit_opts);
+	assert_outside(NULL, (struct outside_machine){0},
+		       row->counts ? "x.invalid:6379" : NULL);
+	FREE_TEXTS(dir, text);
+}
+END_TEST
+
 START_TEST(a_program_counts_with_the_variables_that_it_inherits)
 {
 	char variable[] = "DB_HOST=x.invalid", *environment[] = {variable, NULL};
@@ -155,6 +198,8 @@ static Suite *outside_suite(void)
 	tcase_add_loop_test(tc, only_an_outside_address_of_a_service_is_named, 0,
 			    ARRAY_LEN(service_rows));
 	tcase_add_test(tc, a_mounted_file_counts_without_its_comments_and_defaults);
+	tcase_add_loop_test(tc, installed_libraries_do_not_count, 0,
+			    ARRAY_LEN(mounted_rows));
 	tcase_add_test(tc, a_program_counts_with_the_variables_that_it_inherits);
 	tcase_add_test(tc, a_server_at_9092_matters_only_to_programs);
 	tcase_add_test(tc, a_taken_default_port_matters_only_to_programs);
