@@ -1,4 +1,5 @@
-"""Takes orders with a token. It ends at once without its table, and opens its port late."""
+"""Takes orders with a token. It ends at once without its table, and opens its port late. With BUG, it ignores failed writes."""
+import os
 import secrets
 import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -31,7 +32,10 @@ class Handler(BaseHTTPRequestHandler):
             self.answer(401)
             return
         producer.produce("orders", body, key=body, on_delivery=lambda error, _: errors.put(error))
-        self.answer(503 if errors.get() else 201)
+        error = errors.get()
+        if error:
+            print("could not write an order", flush=True)
+        self.answer(503 if error and not os.environ.get("BUG") else 201)
 
 
 Thread(target=ThreadingHTTPServer(("", 8080), Handler).serve_forever, daemon=True).start()

@@ -8,7 +8,7 @@ services:
     image: kchaos/test-programs:1
     init: true
     command: python3 /app/api.py
-    environment: {PYTHONPATH: /libraries}
+    environment: {PYTHONPATH: /libraries, BUG: "${BUG:-}"}
     volumes: [".:/app:ro", "${LIBRARIES}/stores:/libraries:ro"]
   billing:
     <<: *service
