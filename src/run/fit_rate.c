@@ -23,9 +23,13 @@ static bool plan_fits_rate(const struct plan *p)
 }
 
 static struct pace_sample fit_sample(const struct watched *w,
+				     const struct live_traffic *t,
 				     const struct watched_group *g, int64_t now_ns)
 {
-	struct pace_sample s = {.at_ns = now_ns, .lag = watched_lag(g, w)};
+	struct pace_sample s = {
+		.at_ns = now_ns,
+		.lag = watched_lag(g, w),
+		.polled_ns = reader_pace_polled_ns(t, g->name, (size_t)g->members)};
 
 	for (size_t i = 0; i < g->n_positions; i++) {
 		const struct group_position *p = &g->positions[i];
@@ -43,12 +47,14 @@ static struct pace_sample fit_sample(const struct watched *w,
 void running_sample_paces(struct running_scenario *r)
 {
 	int64_t now_ns = clock_now(&r->clock);
+	struct live_traffic traffic;
 	struct watched *w;
 
 	if (!plan_fits_rate(r->plan) || now_ns < r->paces_seen_ns + PACE_SAMPLE_NS)
 		return;
 	r->paces_seen_ns = now_ns;
 	w = running_watched(r);
+	traffic = running_copy_traffic(r);
 	for (size_t i = 0; w && i < w->n_groups; i++) {
 		const struct watched_group *g = &w->groups[i];
 
@@ -56,10 +62,11 @@ void running_sample_paces(struct running_scenario *r)
 			(void)GROW(r->paces, r->n_paces);
 		if (g->members > 0 &&
 		    !text_list_has(&r->client_waits.unawaited_groups, g->name))
-			reader_pace_add(&r->paces[i], fit_sample(w, g, now_ns));
+			reader_pace_add(&r->paces[i], fit_sample(w, &traffic, g, now_ns));
 		else
 			r->paces[i] = (struct reader_pace){0};
 	}
+	live_traffic_release(&traffic);
 	watched_free(w);
 }
 
@@ -73,6 +80,11 @@ static bool pace_is_unknown(const struct reader_pace *p)
 static bool pace_is_behind(const struct reader_pace *p)
 {
 	return reader_pace_state(p) == PACE_BEHIND;
+}
+
+static bool pace_may_commit_soon(const struct reader_pace *p)
+{
+	return p->n_samples && (p->busy_from.at_ns || p->silence_ns <= FIT_STEADY_NS);
 }
 
 static const struct reader_pace *fit_find(const struct running_scenario *r,
@@ -169,6 +181,13 @@ static void fit_resume(struct running_scenario *r)
 	}
 }
 
+static int64_t fit_steady_ns(const struct running_scenario *r)
+{
+	if (r->opts->rehearses)
+		return RAREST_REQUESTS_NS;
+	return fit_find(r, pace_may_commit_soon) ? FIT_STEADY_NS : START_ONLY_NS;
+}
+
 int running_fit_rate(struct running_scenario *r, struct err *e)
 {
 	const struct reader_pace *behind;
@@ -185,9 +204,5 @@ int running_fit_rate(struct running_scenario *r, struct err *e)
 	fit_resume(r);
 	if (running_write_header(r, e) < 0)
 		return -1;
-	return running_wait_until(r,
-				  clock_now(&r->clock) + (r->opts->rehearses
-								  ? RAREST_REQUESTS_NS
-								  : FIT_STEADY_NS),
-				  e);
+	return running_wait_until(r, clock_now(&r->clock) + fit_steady_ns(r), e);
 }

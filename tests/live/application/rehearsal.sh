@@ -1,6 +1,6 @@
 #!/bin/bash
 # rehearsal.sh [CASE...] : what `kchaos check` does before its first fault: set-up, a sender, cold starts, the rate.
-# Covers: src/run/user_setup src/run/cold_start src/run/rehearsal src/run/fit_rate src/load/drivers/request_pipe
+# Covers: src/run/user_setup src/run/cold_start src/run/rehearsal src/run/fit_rate src/run/reader_pace src/load/drivers/request_pipe
 # shellcheck disable=SC2016,SC2317 # commands are for other shells; cases are called by name
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
@@ -8,7 +8,7 @@ set -uo pipefail
 
 applications=$top/tests/data/applications
 "$top/compose/image/helper.sh" && "$applications/databases.sh" && "$applications/image.sh" &&
-	libraries=$("$applications/libraries.sh" "${LIBRARIES:-}" python node stores) || exit 3
+	libraries=$("$applications/libraries.sh" "${LIBRARIES:-}" python node java stores) || exit 3
 export LIBRARIES=$libraries PYTHONPATH=$libraries/python
 cp -R "$applications/steps" "$work/folder" && cd "$work/folder" && cp "$applications/stores/kafka.yaml" . || exit 3
 
@@ -47,6 +47,12 @@ case_slow() {
 	check "the scenario has the rate" grep -qE 'every: 1[0-9]{3}ms' kchaos-check.yaml
 }
 
+case_rare() {
+	CLASSPATH="$libraries/java/*" record rare try rare --rehearse --topic orders --body '{id}' -- java RareReader.java 1
+	check "a reader that commits every 30 s gets through" is "$rc" 0 rare
+	check "without a pause, because it keeps polling" lacks rare 'requests pause'
+}
+
 case_dying() {
 	record dying try dying --rehearse --compose dying.yaml --url http://api:8080/
 	check "a service that keeps ending ends the run" is "$rc" 3 dying
@@ -60,6 +66,6 @@ case_wrong() {
 	check "with its error, masked" says wrong 'set-up command 1 .*exit code 5: bad \*\*\*.*K718'
 }
 
-[ $# -gt 0 ] || set -- token send slow dying wrong
+[ $# -gt 0 ] || set -- token send slow rare dying wrong
 for name; do "case_$name"; done
 check "nothing is left" nothing_left

@@ -1,5 +1,7 @@
 /* Simulated readers that get ten records a second. */
 #include "run/reader_pace.h"
+
+#include "base/mem.h"
 #include "unit.h"
 
 static const struct simulated_reader {
@@ -42,7 +44,7 @@ START_TEST(only_a_slow_reader_is_overloaded)
 			continue;
 		reader_pace_add(&p, (struct pace_sample){ms * NS_PER_MS, 1, s.written,
 							 s.written - s.committed,
-							 s.committed});
+							 s.committed, 0});
 		if (ms < 6000)
 			continue;
 		if (p.paused.at_ns ? !reader_pace_is_draining(&p)
@@ -58,6 +60,46 @@ START_TEST(only_a_slow_reader_is_overloaded)
 }
 END_TEST
 
+static const struct polling_reader {
+	const char *client_id;
+	size_t members;
+	/* when it stops fetching; the records that it commits every 5 s */
+	int busy_ms, commits;
+	enum pace_state state;
+} polling_readers[] = {
+	{"consumer-g-1", 1, 60000, 0, PACE_FINE},
+	{"consumer-g-1", 1, 3000, 0, PACE_BEHIND},
+	{"consumer-g-1", 1, 60000, 7, PACE_BEHIND},
+	{"consumer-g-1", 2, 60000, 0, PACE_BEHIND},
+	{"rdkafka", 1, 60000, 0, PACE_BEHIND},
+};
+
+START_TEST(a_reader_that_keeps_polling_need_not_commit)
+{
+	const struct polling_reader *r = &polling_readers[_i];
+	struct live_client c = {.client_id = xstrdup(r->client_id)};
+	const struct live_traffic t = {.clients = &c, .n_clients = 1};
+	struct reader_pace p = {0};
+
+	text_list_add(&c.groups, "g");
+	for (int ms = 250; ms < 2000 || reader_pace_state(&p) == PACE_UNKNOWN;
+	     ms += 250) {
+		int done = ms / 5000 * r->commits;
+
+		if (ms < r->busy_ms)
+			c.fetched_ns = ms * NS_PER_MS;
+		reader_pace_add(&p, (struct pace_sample){
+					    ms * NS_PER_MS, 1, ms / 100, ms / 100 - done,
+					    done,
+					    reader_pace_polled_ns(&t, "g", r->members)});
+	}
+	ck_assert_int_eq(reader_pace_state(&p), r->state);
+	ck_assert_int_eq(p.silence_ns > 5 * NS_PER_S, !r->commits);
+	text_list_release(&c.groups);
+	free(c.client_id);
+}
+END_TEST
+
 static Suite *reader_pace_suite(void)
 {
 	Suite *s = suite_create("run/reader_pace");
@@ -65,6 +107,8 @@ static Suite *reader_pace_suite(void)
 
 	tcase_add_loop_test(t, only_a_slow_reader_is_overloaded, 0,
 			    (int)ARRAY_LEN(readers));
+	tcase_add_loop_test(t, a_reader_that_keeps_polling_need_not_commit, 0,
+			    (int)ARRAY_LEN(polling_readers));
 	suite_add_tcase(s, t);
 	return s;
 }
