@@ -13,6 +13,7 @@
 #include "analyse/common/partition_history.h"
 #include "analyse/common/steps.h"
 #include "analyse/coverage/coverage.h"
+#include "analyse/history/examples.h"
 #include "analyse/notes.h"
 #include "analyse/reasons/steps.h"
 #include "analyse/records/losses.h"
@@ -44,6 +45,22 @@ static int load_records(struct records **out, const struct run *run, struct err 
 	return 0;
 }
 
+int findings_make_outline(struct findings *f, const struct run *run,
+			  const struct record_query *asked, struct err *e)
+{
+	*f = (struct findings){.run = run};
+	find_phases(f);
+	find_health(f);
+	find_actions(f);
+	find_exits(f);
+	find_lapsed_fault(f);
+	find_programs(f);
+	if (find_captured_clients(f, asked, e) == 0)
+		return 0;
+	findings_release(f);
+	return err_wrap(e, "cannot analyse '%s'", run->dir);
+}
+
 int findings_make(struct findings *f, const struct run *run, struct err *e)
 {
 	const struct voters_step *quorum;
@@ -53,16 +70,9 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 	if (load_records(&records, run, e) < 0)
 		return err_wrap(e, "cannot analyse '%s'",
 				run->dir ? run->dir : "the run");
-	find_phases(f);
-	find_health(f);
-	find_actions(f);
-	find_exits(f);
-	find_lapsed_fault(f);
-	find_programs(f);
-	if (find_captured_clients(f, e) < 0) {
+	if (findings_make_outline(f, run, NULL, e) < 0) {
 		release_records(records, run->header.plan.n_workloads);
-		findings_release(f);
-		return err_wrap(e, "cannot analyse '%s'", run->dir);
+		return -1;
 	}
 	f->cluster_too_small = plan_outgrows_cluster(&run->header.plan,
 						     &run->header.topology);
@@ -89,6 +99,7 @@ int findings_make(struct findings *f, const struct run *run, struct err *e)
 	find_notes(f, records);
 	find_application(f, records);
 	find_coverage(f);
+	find_examples(f, records);
 	release_records(records, run->header.plan.n_workloads);
 	return 0;
 }
@@ -177,6 +188,7 @@ void findings_release(struct findings *f)
 		health_release(f->health);
 	free(f->health);
 	free(f->skips);
+	free(f->damaged.at);
 	free(f->phases);
 	free(f->workloads);
 	free(f->topics);

@@ -11,6 +11,10 @@
 
 /* -1: a ledger contradicts itself (kind ERR_USAGE); nothing is left to release. */
 int findings_make(struct findings *f, const struct run *run, struct err *e);
+/* Only phases, actions, exits and the capture, which is all that a history or a log needs. `asked` may be NULL. */
+struct record_query;
+int findings_make_outline(struct findings *f, const struct run *run,
+			  const struct record_query *asked, struct err *e);
 void findings_release(struct findings *f);
 
 #endif

@@ -12,6 +12,7 @@
 #include "report/forecast/forecast_json.h"
 #include "report/forecast/sweep_json.h"
 #include "report/forecast/what_if_json.h"
+#include "report/json/history_json.h"
 #include "report/json/results.h"
 #include "report/run_summary.h"
 
@@ -174,6 +175,7 @@ const struct schema_row schema_rows[] = {
 	{"events", "A line of an event stream of kchaos (*.jsonl)",
 	 .make = schema_of_events},
 	{"runs", "What `kchaos runs --json` prints", .list_of = &run_summary_table},
+	{"history", "What `kchaos history --json` prints", .table = &histories_table},
 	{"compare", "What `kchaos compare --json` prints", .table = &comparison_table},
 	{"describe",
 	 "What `kchaos describe --json` prints, and a line of snapshots.jsonl",

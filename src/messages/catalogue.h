@@ -32,6 +32,7 @@
 #include "messages/expected.h"
 #include "messages/findings.h"
 #include "messages/health.h"
+#include "messages/history.h"
 #include "messages/page.h"
 #include "messages/peculiarities.h"
 #include "messages/programs.h"
@@ -66,6 +67,7 @@
 	TIMELINE_PHRASES(X)    \
 	PAGE_PHRASES(X)        \
 	COVERAGE_PHRASES(X)    \
+	HISTORY_PHRASES(X)     \
 	HEALTH_PHRASES(X)      \
 	EXPECTED_PHRASES(X)    \
 	CLIENT_PHRASES(X)

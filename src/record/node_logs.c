@@ -2,6 +2,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "record/mapped.h"
+#include "record/merged_logs.h"
 #include "record/reader.h"
 
 /* Reads digits of the time that stream_log_line() writes: "+12.345678901 out text". */
@@ -35,18 +36,26 @@ static bool read_stamp(const char **at, const char *end, int64_t *out_ns)
 	return true;
 }
 
+const char *log_line_split(const char *line, size_t n, int64_t *out_ns,
+			   bool *out_is_stderr)
+{
+	const char *at = line, *end = line + n;
+
+	if (!read_stamp(&at, end, out_ns) || end - at < 4)
+		return NULL;
+	*out_is_stderr = memcmp(at, "err ", 4) == 0;
+	return *out_is_stderr || memcmp(at, "out ", 4) == 0 ? at + 4 : NULL;
+}
+
 /* Sets `out->text` to a copy of the text if the time is in the range. False: invalid line. */
 static bool node_log_line_parse(const char *line, size_t n, int64_t from_ns,
 				int64_t to_ns, struct node_log_line *out)
 {
-	const char *at = line, *end = line + n;
+	const char *at = log_line_split(line, n, &out->at_ns, &out->is_stderr),
+		   *end = line + n;
 
-	if (!read_stamp(&at, end, &out->at_ns) || end - at < 4)
+	if (!at)
 		return false;
-	out->is_stderr = memcmp(at, "err ", 4) == 0;
-	if (!out->is_stderr && memcmp(at, "out ", 4) != 0)
-		return false;
-	at += 4;
 	if (out->at_ns >= from_ns && out->at_ns <= to_ns)
 		out->text = xstrndup(at, (size_t)(end - at));
 	return true;

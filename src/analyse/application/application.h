@@ -55,6 +55,8 @@ struct client_problem {
 	uint64_t count;
 	/* how many of them a deployment has caused */
 	uint64_t in_deployment;
+	/* one of them */
+	struct record_ref example;
 	struct message text;
 	/* On a path with branches: the stage that has the damage; else none. */
 	struct message place;
@@ -98,6 +100,7 @@ struct application_client {
 	bool is_failover_tried;
 	/* With acks=0: the lost ids beyond the records that the capture saw it send in vain. */
 	uint64_t lost_unseen;
+	struct record_ref unseen_example;
 	/* The records that it has lost beyond one for each lost request. */
 	uint64_t lost_further_copies;
 	struct client_problem *problems;
@@ -135,6 +138,8 @@ struct application {
 	size_t n_acceptances;
 	/* The ids that no problem explains, summed over the stages. */
 	uint64_t untraced_lost, untraced_duplicated;
+	/* an id of a stage that has such */
+	struct record_ref untraced_loss, untraced_duplicate;
 	/* the known bugs; empty in a run without faults */
 	struct checklist_item *checklist;
 	size_t n_checklist;

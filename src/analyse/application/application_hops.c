@@ -96,6 +96,11 @@ static uint64_t stage_surplus(const struct arrival_finding *ids, size_t s)
 		       : ids->stages[s].duplicated;
 }
 
+static struct record_ref stage_duplicated_example(const struct arrival_stage_finding *s)
+{
+	return s->first_surplus.kind ? s->first_surplus : s->first_repeated;
+}
+
 /* The way from a stage, or from the request, to stage `to`. */
 struct hop {
 	const struct findings *f;
@@ -121,6 +126,29 @@ static uint64_t hop_lost_to(const struct hop *h, unsigned trait)
 			n += d->records;
 	}
 	return n;
+}
+
+/* The first id of the largest loss; a loss by a fault with one of these traits comes first. */
+static struct record_ref hop_lost_example(const struct hop *h, unsigned traits)
+{
+	const struct arrival_group *best = NULL;
+	bool best_fits = false;
+
+	for (size_t i = 0; i < h->ids->n_groups; i++) {
+		const struct arrival_group *g = &h->ids->groups[i];
+		bool fits = g->damage.action >= 0 &&
+			    h->f->actions[g->damage.action].traits & traits;
+
+		if (g->stage != h->to || g->damage.kind != DAMAGE_LOST ||
+		    (best &&
+		     (fits == best_fits ? g->damage.records <= best->damage.records
+					: best_fits)))
+			continue;
+		best = g;
+		best_fits = fits;
+	}
+	return best ? record_ref_of(h->ids->workload, best->first_seq)
+		    : (struct record_ref){0};
 }
 
 /* Notes how much of the problem a deployment has caused. */
@@ -152,6 +180,7 @@ static void hop_add_unchecked(const struct hop *h, uint64_t n)
 			arrival_stage_name(h->w, h->to)));
 
 	p->has_usual_fix = waits;
+	p->example = hop_lost_example(h, ACTION_REFUSES_WRITES);
 	if (h->source == FROM_REQUEST)
 		hop_mark_deployment(h, DAMAGE_LOST, p);
 }
@@ -182,12 +211,18 @@ static uint64_t hop_judge_writers(const struct hop *h)
 				      : 0;
 
 	if (h->source == FROM_REQUEST && stage_surplus(h->ids, h->to) && !u->duplicated &&
-	    u->has_one_origin)
-		client_add_duplicates(u->first, stage->duplicated)->is_risk =
-			h->ids->tally.duplicated == h->ids->redelivered;
+	    u->has_one_origin) {
+		struct client_problem *p = client_add_duplicates(u->first,
+								 stage->duplicated);
+
+		p->is_risk = h->ids->tally.duplicated == h->ids->redelivered;
+		p->example = stage_duplicated_example(stage);
+	}
 	/* Without acknowledgements, a client goes on writing to a broker that is gone, where nothing is captured. */
-	if (u->acks == USED_ACKS_0 && u->has_one_origin && lost > in_vain)
+	if (u->acks == USED_ACKS_0 && u->has_one_origin && lost > in_vain) {
 		u->first->lost_unseen += lost - in_vain;
+		u->first->unseen_example = hop_lost_example(h, ACTION_KILLS);
+	}
 	u->first->lost_further_copies += captured - in_vain;
 	if (u->are_acks_seen && lost > explained)
 		hop_add_unchecked(h, lost - by_kafka);
@@ -258,6 +293,10 @@ static void hop_add_reader_problem(const struct hop *h, struct application_clien
 				     arrival_stage_name(h->w, (size_t)h->source),
 				     arrival_stage_name(h->w, h->to), MESSAGE_NONE}));
 	hop_mark_deployment(h, DAMAGE_LOST, p);
+	p->example = hop_lost_example(
+		h, kind == PROBLEM_SKIPPED ? ACTION_FAILS_DATABASE | ACTION_RUNS_COMMAND
+					   : ACTION_KILLS | ACTION_STOPS_GRACEFULLY |
+						     ACTION_STOPS_CLIENTS);
 	p->has_usual_fix = kind == PROBLEM_SKIPPED && h->ids->set_aside;
 	p->place = hop_branch(h);
 }
@@ -292,6 +331,7 @@ static void hop_judge_readers(const struct hop *h, const struct captured_client 
 				       arrival_stage_name(h->w, h->to),
 				       arrival_stage_name(h->w, (size_t)h->source)));
 	hop_mark_deployment(h, DAMAGE_DUPLICATED, p);
+	p->example = stage_duplicated_example(&h->ids->stages[h->to]);
 	p->is_risk = h->f->run->header.plan.allows_redelivery;
 	p->place = hop_branch(h);
 	p->is_outside_kafka = h->w->arrives[h->to].kind != STAGE_TOPIC;
@@ -318,18 +358,22 @@ static void hop_judge_stage(const struct hop *h)
 		h->a, s->kind == STAGE_TOPIC ? s->target : "", NULL, NULL);
 
 	if (s->has_identical_copies &&
-	    (parent == FROM_REQUEST || !h->w->arrives[parent].has_identical_copies))
-		client_add_problem(u.first ? topic_users_blamed(h->a, &u, s->target)
-					   : application_entry(h->a, message_copy(&name)),
-				   PROBLEM_COPIES, 0,
-				   MESSAGE(APP_COPIES, message_copy(&name)))
-			->is_risk = true;
+	    (parent == FROM_REQUEST || !h->w->arrives[parent].has_identical_copies)) {
+		struct client_problem *p = client_add_problem(
+			u.first ? topic_users_blamed(h->a, &u, s->target)
+				: application_entry(h->a, message_copy(&name)),
+			PROBLEM_COPIES, 0, MESSAGE(APP_COPIES, message_copy(&name)));
+
+		p->is_risk = true;
+		p->example = h->ids->stages[h->to].first_repeated;
+	}
 	if (h->ids->stages[h->to].wiped)
 		client_add_problem(
 			application_entry(h->a, s->service ? message_text(s->service)
 							   : message_copy(&name)),
 			PROBLEM_WIPED, h->ids->stages[h->to].wiped,
-			MESSAGE(APP_WIPED, message_copy(&name)));
+			MESSAGE(APP_WIPED, message_copy(&name)))
+			->example = hop_lost_example(h, 0);
 	message_release(&name);
 }
 
@@ -353,7 +397,8 @@ static void hop_judge(struct hop *h)
 	else if (lost && to->kind == STAGE_TABLE && !to->is_unplaced)
 		client_add_problem(
 			path_entry(h->a, h->w), PROBLEM_UNCHECKED_WRITE, lost,
-			MESSAGE(APP_UNCHECKED_WRITE, arrival_stage_name(h->w, h->to)));
+			MESSAGE(APP_UNCHECKED_WRITE, arrival_stage_name(h->w, h->to)))
+			->example = hop_lost_example(h, ACTION_FAILS_DATABASE);
 	if (h->ids->stages[h->to].is_emptied && !stage_is_last(h->w, h->to))
 		application_add_unseen(h->a, MESSAGE(APP_UNSEEN_EMPTIED,
 						     arrival_stage_name(h->w, h->to)));
@@ -403,10 +448,14 @@ static void hop_account(struct hop *h)
 	       stage_requests_of(stage, u->acks == USED_ACKS_0 ? u->abandoned : u->lost);
 	doubled = application_traced(h->a, DAMAGE_DUPLICATED) - doubled + u->duplicated +
 		  (parent == FROM_REQUEST ? 0 : h->ids->stages[parent].duplicated);
-	if (stage->lost > lost)
+	if (stage->lost > lost) {
 		h->a->untraced_lost += stage->lost - lost;
-	if (stage->duplicated > doubled && hop_duplicates_may_count(h))
+		h->a->untraced_loss = hop_lost_example(h, 0);
+	}
+	if (stage->duplicated > doubled && hop_duplicates_may_count(h)) {
 		h->a->untraced_duplicated += stage->duplicated - doubled;
+		h->a->untraced_duplicate = stage_duplicated_example(stage);
+	}
 }
 
 static void ids_judge(const struct findings *f, struct application *a,
@@ -421,19 +470,25 @@ static void ids_judge(const struct findings *f, struct application *a,
 					  .ids = ids,
 					  .to = s,
 					  .source = stage_source(w, s)});
-	if (!path_first_topic(w) && ids->redelivered)
-		client_add_problem(
+	if (!path_first_topic(w) && ids->redelivered) {
+		struct client_problem *p = client_add_problem(
 			application_entry(a, arrival_stage_name(w, w->n_arrives - 1)),
 			PROBLEM_REPROCESSED, ids->redelivered,
-			MESSAGE(APP_REPROCESSED_ALONE, message_number(ids->redelivered)))
-			->is_risk = true;
-	if (ids->dual_writes)
-		client_add_problem(path_entry(a, w), PROBLEM_DUAL_WRITE, 0,
-				   MESSAGE(APP_DUAL_WRITE,
-					   message_number(ids->dual_writes),
-					   arrival_stage_name(w, ids->dual_write_has),
-					   arrival_stage_name(w, ids->dual_write_lacks)))
-			->is_risk = !plan_expects(&f->run->header.plan, "dual_writes");
+			MESSAGE(APP_REPROCESSED_ALONE, message_number(ids->redelivered)));
+
+		p->is_risk = true;
+		p->example = stage_duplicated_example(&ids->stages[w->n_arrives - 1]);
+	}
+	if (ids->dual_writes) {
+		struct client_problem *p = client_add_problem(
+			path_entry(a, w), PROBLEM_DUAL_WRITE, 0,
+			MESSAGE(APP_DUAL_WRITE, message_number(ids->dual_writes),
+				arrival_stage_name(w, ids->dual_write_has),
+				arrival_stage_name(w, ids->dual_write_lacks)));
+
+		p->is_risk = !plan_expects(&f->run->header.plan, "dual_writes");
+		p->example = record_ref_of(ids->workload, ids->dual_write_seq);
+	}
 }
 
 void find_hop_problems(const struct findings *f, struct application *a)

@@ -87,6 +87,25 @@ static void client_judge_duplicates(const struct findings *f,
 			->is_risk = true;
 }
 
+/* The first record of its largest damage of that kind. */
+static struct record_ref client_example(const struct application_client *c,
+					const struct client_problem *p)
+{
+	enum damage_kind kind = p->kind == PROBLEM_ACKS || p->kind == PROBLEM_REPLICAS
+					? DAMAGE_LOST
+					: DAMAGE_DUPLICATED;
+	const struct client_damage *best = NULL;
+
+	for (size_t i = 0; i < c->seen->n_damages; i++) {
+		const struct client_damage *d = &c->seen->damages[i];
+
+		if (client_damage_is(c->seen, d, kind) &&
+		    (!best || d->damage.records > best->damage.records))
+			best = d;
+	}
+	return best ? best->example : c->unseen_example;
+}
+
 void find_record_problems(const struct findings *f, struct application *a)
 {
 	find_hop_problems(f, a);
@@ -97,9 +116,13 @@ void find_record_problems(const struct findings *f, struct application *a)
 			continue;
 		client_judge_losses(c);
 		client_judge_duplicates(f, c);
-		for (size_t k = 0; k < c->n_problems; k++)
-			c->problems[k].has_usual_fix |= c->problems[k].kind ==
-								PROBLEM_RESENT &&
-							ids_lose_duplicates(f);
+		for (size_t k = 0; k < c->n_problems; k++) {
+			struct client_problem *p = &c->problems[k];
+
+			p->has_usual_fix |= p->kind == PROBLEM_RESENT &&
+					    ids_lose_duplicates(f);
+			if (p->count && !p->example.kind)
+				p->example = client_example(c, p);
+		}
 	}
 }

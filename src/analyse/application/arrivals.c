@@ -447,8 +447,10 @@ void find_arrivals(struct findings *f, const struct records *records)
 	const struct plan *plan = &f->run->header.plan;
 
 	for (size_t i = 0; i < plan->n_workloads; i++) {
-		struct id_lookup t = {
-			.f = f, .plan = &plan->workloads[i], .requests = &records[i]};
+		struct id_lookup t = {.f = f,
+				      .plan = &plan->workloads[i],
+				      .requests = &records[i],
+				      .damaged = &f->damaged};
 
 		if (!t.plan->n_arrives)
 			continue;

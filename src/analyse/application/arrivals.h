@@ -22,6 +22,8 @@ struct arrival_stage_finding {
 	uint64_t duplicated;
 	/* the fewest occurrences of an id that is there; 0: none is */
 	uint32_t least_times;
+	/* the first id whose duplicates begin here, and the first that is there more than once */
+	struct record_ref first_surplus, first_repeated;
 	/* It was read completely, and has or had ids: what it lacks is missing. */
 	bool is_observed;
 	/* Its role is to pass ids on: it loses nothing. */
@@ -58,6 +60,7 @@ struct arrival_finding {
 	/* Requests that were not accepted, and are at some of the stages that need no reader; the first one's two stages. */
 	uint64_t dual_writes;
 	size_t dual_write_has, dual_write_lacks;
+	uint32_t dual_write_seq;
 	/* A request was not accepted, and two such stages were observed. */
 	bool is_dual_write_tried;
 	/* Of those without a response: sent before the first accepted one and the first fault, and found nowhere. */

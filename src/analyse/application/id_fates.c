@@ -271,8 +271,17 @@ static void lookup_dual_write(struct id_lookup *t, const struct scheduled_record
 	/* The application has noted the failure, and has told nobody else of the request. */
 	if (!is_published && t->marked_failed[r->seq] & ~t->usually_failed)
 		return;
-	if (has == STAGES_MAX || lacks == STAGES_MAX || a->dual_writes++)
+	if (has == STAGES_MAX || lacks == STAGES_MAX)
 		return;
+	damaged_add(t->damaged, t->f,
+		    (struct damaged_records){"dual_writes",
+					     a->workload,
+					     1,
+					     {r->sent_ns, r->sent_ns},
+					     record_ref_of(a->workload, r->seq)});
+	if (a->dual_writes++)
+		return;
+	a->dual_write_seq = r->seq;
 	a->dual_write_has = has;
 	a->dual_write_lacks = lacks;
 }
@@ -324,6 +333,21 @@ static uint64_t lookup_redelivered(const struct id_lookup *t, uint32_t seq, size
 	return (uint64_t)ns_max(lookup_excess(t, last, seq) - written, 0);
 }
 
+static void lookup_count_copies(struct id_lookup *t, size_t stage, uint32_t seq,
+				uint64_t excess)
+{
+	struct arrival_stage_finding *s = &t->out->stages[stage];
+	int parent = stage_parent(t->plan, stage);
+	bool begins_here = parent == FROM_REQUEST ||
+			   lookup_excess(t, (size_t)parent, seq) < (int64_t)excess;
+
+	s->duplicated += excess;
+	if (excess && begins_here && !s->first_surplus.kind)
+		s->first_surplus = record_ref_of(t->out->workload, seq);
+	if (t->counts[seq][stage] > 1 && !s->first_repeated.kind)
+		s->first_repeated = record_ref_of(t->out->workload, seq);
+}
+
 /* Of several last stages, the one with the most counts. */
 static void lookup_duplicates(struct id_lookup *t, const struct scheduled_record *r)
 {
@@ -333,7 +357,7 @@ static void lookup_duplicates(struct id_lookup *t, const struct scheduled_record
 	for (size_t i = 0; i < t->plan->n_arrives; i++) {
 		uint64_t excess = (uint64_t)ns_max(lookup_excess(t, i, r->seq), 0), rest;
 
-		t->out->stages[i].duplicated += excess;
+		lookup_count_copies(t, i, r->seq, excess);
 		if (!excess || !stage_is_last(t->plan, i))
 			continue;
 		rest = excess - lookup_redelivered(t, r->seq, i);

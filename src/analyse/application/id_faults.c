@@ -165,6 +165,12 @@ void lookup_add_damage(struct id_lookup *t, const struct scheduled_record *r,
 	struct blame blame = request_find_fault(t, r, kind, stage);
 	struct damage more = {kind, count, r->sent_ns, r->sent_ns, blame.action};
 
+	damaged_add(t->damaged, t->f,
+		    (struct damaged_records){damage_kind_name(kind),
+					     a->workload,
+					     count,
+					     {r->sent_ns, r->sent_ns},
+					     record_ref_of(a->workload, r->seq)});
 	for (size_t i = a->n_groups; i-- > 0;) {
 		struct arrival_group *g = &a->groups[i];
 

@@ -25,6 +25,7 @@ struct id_lookup {
 	const struct workload_plan *plan;
 	const struct records *requests;
 	struct arrival_finding *out;
+	struct damaged_list *damaged;
 	/* by sequence number, then by stage */
 	uint32_t (*counts)[STAGES_MAX];
 	/* EVENT_ARRIVAL of each stage; NULL: it has none */

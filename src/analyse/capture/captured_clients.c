@@ -341,9 +341,10 @@ static void captured_read_notes(struct captured_run *run)
 	}
 }
 
-int find_captured_clients(struct findings *f, struct err *e)
+int find_captured_clients(struct findings *f, const struct record_query *asked,
+			  struct err *e)
 {
-	struct captured_run run = {.f = f};
+	struct captured_run run = {.f = f, .asked = asked};
 	int rc;
 
 	if (!f->run->header.plan.capture)
@@ -411,6 +412,7 @@ void captured_clients_release(struct findings *f)
 	message_release(&all->lost_doubt);
 	message_release(&all->duplicated_doubt);
 	text_list_release(&all->topics);
+	free(all->traced);
 	free(all);
 	f->capture = NULL;
 }

@@ -8,7 +8,10 @@
 #ifndef ANALYSE_CAPTURE_CAPTURED_CLIENTS_H
 #define ANALYSE_CAPTURE_CAPTURED_CLIENTS_H
 
+#include "analyse/common/record_names.h"
 #include "analyse/findings/findings.h"
+#include "base/truth.h"
+#include "model/run/captured.h"
 
 /* Whose words its settings have. */
 enum client_family {
@@ -88,6 +91,24 @@ struct client_damage {
 	/* of the first record; offset -1: unknown */
 	int32_t partition;
 	int64_t offset;
+	struct record_ref example;
+};
+
+/* One attempt to write a record that is an example, or was asked for. */
+struct traced_send {
+	/* as in struct record_ref; the attempts of a record follow each other */
+	uint64_t record;
+	const struct captured_client *client;
+	const char *topic;
+	struct captured_write batch;
+	/* -1: unknown */
+	int64_t offset;
+	int32_t node;
+	/* Has this attempt left a copy in the log? */
+	enum truth is_stored;
+	/* It is in no transaction, or in one that was committed. */
+	bool is_committed;
+	bool is_asked;
 };
 
 /* A partition that a client used to write to regularly, and has left out for long while it wrote to others. */
@@ -193,6 +214,8 @@ struct capture_findings {
 	/* dropped -1: unknown */
 	int64_t packets, dropped;
 	struct text_list topics;
+	struct traced_send *traced;
+	size_t n_traced;
 };
 
 /* Do they run in the same service, or on the same machine and not in two known programs? */
@@ -226,7 +249,8 @@ enum { REFUSED_AS_TOO_LARGE = 10 };
 bool client_was_refused(const struct captured_client *c);
 
 /* Sets f->capture if the run had a capture. After find_actions(). -1: its files are invalid. */
-int find_captured_clients(struct findings *f, struct err *e);
+int find_captured_clients(struct findings *f,
+			  const struct record_query *asked /* or NULL */, struct err *e);
 void captured_clients_release(struct findings *f);
 
 #endif

@@ -221,7 +221,8 @@ static struct record_fate record_fate_of(const struct send *first)
 }
 
 static void client_add_damage(const struct captured_run *run, enum damage_kind kind,
-			      const struct send *s, uint64_t records)
+			      const struct send *first, const struct send *s,
+			      uint64_t records)
 {
 	struct captured_client *c = s->batch->connection->client;
 	const struct captured_write *w = &s->batch->row;
@@ -237,8 +238,9 @@ static void client_add_damage(const struct captured_run *run, enum damage_kind k
 			damage_add(&d->damage, &more);
 			return;
 		}
-	*GROW(c->damages, c->n_damages) = (struct client_damage){more, s->batch->topic,
-								 w->partition, s->offset};
+	*GROW(c->damages, c->n_damages) = (struct client_damage){
+		more, s->batch->topic, w->partition, s->offset,
+		record_keep_trace(run, first)};
 }
 
 /* Records of a client whose place decides a count and is unknown. */
@@ -287,8 +289,8 @@ static void record_count_copies(const struct captured_run *run,
 {
 	if (fate->copies > 1) {
 		n->duplicated += fate->copies - 1;
-		client_add_damage(run, DAMAGE_DUPLICATED, record_first_copy(fate->first),
-				  fate->copies - 1);
+		client_add_damage(run, DAMAGE_DUPLICATED, fate->first,
+				  record_first_copy(fate->first), fate->copies - 1);
 	}
 	if (fate->old_copies)
 		n->maybe_duplicated += fate->old_copies - !fate->copies;
@@ -311,6 +313,8 @@ static void record_count(const struct captured_run *run, const struct send *firs
 
 	first->batch->connection->client->rewritten += first->is_rewritten &&
 						       fate.is_stored;
+	if (record_is_asked(run, first))
+		(void)record_keep_trace(run, first);
 	n->sent++;
 	n->acked += fate.acknowledged != NULL;
 	if (fate.is_stored) {
@@ -322,10 +326,10 @@ static void record_count(const struct captured_run *run, const struct send *firs
 		open |= OPEN_LOST;
 	} else if (fate.acknowledged) {
 		n->lost++;
-		client_add_damage(run, DAMAGE_LOST, fate.acknowledged, 1);
+		client_add_damage(run, DAMAGE_LOST, first, fate.acknowledged, 1);
 	} else if (record_is_abandoned(run, &fate)) {
 		n->abandoned++;
-		client_add_damage(run, DAMAGE_ABANDONED, first, 1);
+		client_add_damage(run, DAMAGE_ABANDONED, first, first, 1);
 	}
 	record_count_copies(run, &fate, n);
 	if (open)

@@ -42,6 +42,8 @@ struct seen_connection {
 struct captured_run {
 	const struct findings *f;
 	struct capture_findings *out;
+	/* NULL: nothing */
+	const struct record_query *asked;
 	struct captured_files files;
 	struct observations faults;
 	/* by their number - 1 */

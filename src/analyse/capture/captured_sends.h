@@ -95,6 +95,11 @@ void sends_find_repeats(struct sends *sends);
 /* captured_partitions.c: sets `left_partition` of the clients. */
 void sends_find_left_partitions(const struct sends *sends, struct captured_run *run);
 
+/* captured_traces.c: keeps the attempts of a record for its history. */
+struct record_ref record_keep_trace(const struct captured_run *run,
+				    const struct send *first);
+bool record_is_asked(const struct captured_run *run, const struct send *first);
+
 #define ORDER_OF(a, b) (((a) > (b)) - ((a) < (b)))
 
 #endif

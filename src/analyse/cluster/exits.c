@@ -3,10 +3,10 @@
 
 #include "analyse/cluster/steps.h"
 #include "base/mem.h"
-#include "base/utf8.h"
 #include "model/kafka/log_cause.h"
 #include "model/plan/action.h"
 #include "model/plan/program.h"
+#include "record/merged_logs.h"
 
 /* Docker's events and log lines can be this much later than what they are about. */
 #define REPORTED_WITHIN_NS NS_PER_S
@@ -166,23 +166,6 @@ struct container_log {
 	size_t len;
 };
 
-/* Without colours, and without characters that would act on a terminal. Caller frees. */
-static char *exit_line_text(const char *line)
-{
-	struct strbuf plain = STRBUF_INIT, out = STRBUF_INIT;
-
-	for (const char *p = line; *p && *p != '\n';) {
-		size_t colour = colour_escape_length(p);
-
-		if (!colour && *p != '\r')
-			strbuf_add(&plain, *p == '\t' ? " " : p, 1);
-		p += colour ? colour : 1;
-	}
-	utf8_add_escaped(&out, strbuf_text(&plain), LINE_CHARS);
-	strbuf_release(&plain);
-	return strbuf_detach(&out);
-}
-
 /* A process that was killed had no time to name a cause. */
 static char *exit_find_cause(const struct exit_finding *x,
 			     const struct node_log_line *lines, size_t len)
@@ -194,10 +177,10 @@ static char *exit_find_cause(const struct exit_finding *x,
 		if (i + LINES_KEPT >= len || lines[i].at_ns >= x->at_ns - CAUSE_WITHIN_NS)
 			strbuf_addf(&text, "%s\n", lines[i].text);
 	if (x->program || is_aux_service(x->node) || x->exit_code > EXIT_BY_SIGNAL) {
-		cause = exit_line_text(log_last_message(strbuf_text(&text)));
+		cause = log_line_shown(log_last_message(strbuf_text(&text)), LINE_CHARS);
 	} else {
 		log_cause(strbuf_text(&text), line, sizeof(line));
-		cause = exit_line_text(line);
+		cause = log_line_shown(line, LINE_CHARS);
 	}
 	strbuf_release(&text);
 	return cause;
@@ -221,7 +204,8 @@ static void exit_take_lines(struct exit_finding *x, const struct container_log *
 	x->cause = exit_find_cause(x, log->lines + from, *next - from);
 	for (size_t i = *next - from > LINES_KEPT ? *next - LINES_KEPT : from; i < *next;
 	     i++)
-		*GROW(x->log.items, x->log.len) = exit_line_text(log->lines[i].text);
+		*GROW(x->log.items, x->log.len) = log_line_shown(log->lines[i].text,
+								 LINE_CHARS);
 }
 
 /* The end of the container's process before this one; INT64_MIN: none. */

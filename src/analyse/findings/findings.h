@@ -12,6 +12,7 @@
 #include "analyse/findings/actions.h"
 #include "analyse/findings/changes.h"
 #include "analyse/findings/cluster.h"
+#include "analyse/findings/damaged.h"
 #include "analyse/findings/partition_outages.h"
 #include "analyse/findings/records.h"
 #include "analyse/findings/workloads.h"
@@ -85,6 +86,7 @@ struct findings {
 	/* The lost records by their cause (losses.h). */
 	struct loss *losses;
 	size_t n_losses;
+	struct damaged_list damaged;
 	/* Records that a consumer will never receive, by consumer and cause. */
 	struct skipped_records *skips;
 	size_t n_skips;

@@ -94,6 +94,9 @@ struct skipped_records {
 	uint64_t records;
 	/* when the consumer first went on without them; NEVER: it did not go on */
 	int64_t at_ns;
+	/* of the first one */
+	int32_t partition;
+	int64_t offset;
 	/* The setting that decides, and its value. NULL, "": none, or unknown. */
 	const char *setting;
 	char value[24];

@@ -32,6 +32,28 @@ struct tally {
 
 void tally_add(struct tally *sum, const struct tally *more);
 
+enum record_ref_kind {
+	REF_NONE,
+	/* A record or a request of a workload, by its sequence number. */
+	REF_RECORD,
+	/* By the sequence number of any of its records. */
+	REF_TRANSACTION,
+	/* A record of a captured client, by its row in capture/records. */
+	REF_CAPTURED,
+};
+
+/* Something that has a history. Zeroed: nothing. */
+struct record_ref {
+	enum record_ref_kind kind;
+	size_t workload;
+	uint64_t number;
+};
+
+static inline struct record_ref record_ref_of(size_t workload, uint64_t seq)
+{
+	return (struct record_ref){REF_RECORD, workload, seq};
+}
+
 enum damage_kind { DAMAGE_LOST, DAMAGE_DUPLICATED, DAMAGE_ABANDONED };
 const char *damage_kind_name(enum damage_kind kind);
 

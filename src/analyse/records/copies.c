@@ -11,7 +11,7 @@
 #include "model/plan/client_kind.h"
 
 struct copies {
-	const struct findings *f;
+	struct findings *f;
 	const struct records *records; /* per workload */
 	struct transactions_finding *to;
 	/* [producer][seq]: copies that were read back; NULL: does not write to the source */
@@ -86,6 +86,13 @@ static void check_copies(struct copies *c, const struct produced *row, size_t pr
 	c->to->copied += n > 0;
 	c->to->not_copied += n == 0;
 	c->to->copied_again += n > 1 ? n - 1 : 0;
+	if (n != 1)
+		damaged_add(&c->f->damaged, c->f,
+			    (struct damaged_records){"not_exactly_once",
+						     c->to->workload,
+						     n ? n - 1 : 1,
+						     {row->sent_ns, row->sent_ns},
+						     record_ref_of(producer, row->seq)});
 }
 
 static void check_source(struct copies *c)
@@ -104,7 +111,7 @@ static void check_source(struct copies *c)
 	}
 }
 
-void find_copies(const struct findings *f, const struct records *records,
+void find_copies(struct findings *f, const struct records *records,
 		 struct transactions_finding *to)
 {
 	struct copies c = {.f = f, .records = records, .to = to};

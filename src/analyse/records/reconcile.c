@@ -97,17 +97,21 @@ static bool readback_record_is_ours(const struct reconciler *s,
 	       row->topic == s->f->workloads[row->producer].topic;
 }
 
-static void check_order(struct reconciler *s, const struct readback_record *row)
+static void check_order(struct reconciler *s, const struct readback_record *row,
+			int64_t sent_ns)
 {
 	int64_t *highest;
 
 	if (row->partition >= s->records[row->producer].n_partitions)
 		return;
 	highest = &s->highest[row->producer][row->partition];
-	if ((int64_t)row->seq < *highest)
-		s->of[row->producer].tally.reordered++;
-	else
+	if ((int64_t)row->seq >= *highest) {
 		*highest = row->seq;
+		return;
+	}
+	s->of[row->producer].tally.reordered++;
+	findings_add_damaged(s->f, "reordered", record_ref_of(row->producer, row->seq),
+			     sent_ns);
 }
 
 static void note_duplicate(const struct findings *f, const struct scheduled_record *it,
@@ -141,13 +145,17 @@ static void note_found(struct reconciler *s, const struct readback_record *row)
 	it = records_find(&s->records[row->producer], row->seq);
 	if (!it) {
 		to->tally.unaccounted++; /* found, but there is no row that it was sent */
+		findings_add_damaged(s->f, "unaccounted",
+				     record_ref_of(row->producer, row->seq), NEVER);
 	} else if (it->flags & RECORD_READ_BACK) {
 		it->offset = row->offset;
 		note_duplicate(s->f, it, to);
+		findings_add_damaged(s->f, "duplicated",
+				     record_ref_of(row->producer, row->seq), it->sent_ns);
 	} else {
 		it->flags |= RECORD_READ_BACK;
 		it->offset = row->offset;
-		check_order(s, row);
+		check_order(s, row, it->sent_ns);
 	}
 }
 
@@ -225,6 +233,10 @@ static void reconcile_workload(struct reconciler *s, size_t workload)
 			reconcile_record(s, workload, it);
 		else
 			s->of[workload].tally.unaccounted++;
+		if (!it || it->flags & RECORD_LOST)
+			findings_add_damaged(s->f, it ? "lost" : "unaccounted",
+					     record_ref_of(workload, seq),
+					     it ? it->done_ns : NEVER);
 	}
 }
 

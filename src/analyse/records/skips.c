@@ -77,7 +77,8 @@ static void skip_find_setting(const struct skip_search *s, struct skipped_record
 	}
 }
 
-static void skips_add(const struct skip_search *s, enum skip_cause cause, int64_t at_ns)
+static void skips_add(const struct skip_search *s, enum skip_cause cause, int64_t offset,
+		      int64_t at_ns)
 {
 	struct findings *f = s->f;
 	struct skipped_records *k = NULL;
@@ -87,8 +88,11 @@ static void skips_add(const struct skip_search *s, enum skip_cause cause, int64_
 			k = &f->skips[i];
 	if (!k) {
 		k = GROW(f->skips, f->n_skips);
-		*k = (struct skipped_records){
-			.workload = s->workload, .cause = cause, .at_ns = NEVER};
+		*k = (struct skipped_records){.workload = s->workload,
+					      .cause = cause,
+					      .at_ns = NEVER,
+					      .partition = s->partition,
+					      .offset = offset};
 		skip_find_setting(s, k);
 	}
 	k->records++;
@@ -117,9 +121,9 @@ static void skip_search_partition(struct skip_search *s,
 		if (it->done_ns != NEVER || it->flags & (RECORD_LOST | RECORD_COMPACTED))
 			continue;
 		if (it->flags & RECORD_TOMBSTONE_GONE)
-			skips_add(s, SKIP_TOMBSTONE, passed_ns[i]);
+			skips_add(s, SKIP_TOMBSTONE, it->offset, passed_ns[i]);
 		else if (record_was_deleted_by(s, it, passed_ns[i]))
-			skips_add(s, deletion, passed_ns[i]);
+			skips_add(s, deletion, it->offset, passed_ns[i]);
 		else if (passed_ns[i] == NEVER || !s->f->settled ||
 			 it->flags & RECORD_DOUBTFUL)
 			s->f->workloads[s->workload].unread++;
@@ -127,7 +131,7 @@ static void skip_search_partition(struct skip_search *s,
 			skips_add(s,
 				  it->offset <= s->received ? SKIP_TRUNCATION
 							    : SKIP_RESET,
-				  passed_ns[i]);
+				  it->offset, passed_ns[i]);
 	}
 }
 
@@ -171,7 +175,7 @@ static void skip_search_unfinished(struct findings *f, const struct event *ev)
 	if (next.received_ns == NEVER)
 		f->workloads[s.workload].unread++;
 	else if (next.offset > offset)
-		skips_add(&s, SKIP_UNFINISHED, next.received_ns);
+		skips_add(&s, SKIP_UNFINISHED, offset, next.received_ns);
 }
 
 void find_skips(struct findings *f, const struct records *records)

@@ -28,7 +28,7 @@ void reconcile_perf(const struct perf_reconcile_input *in, struct reconciliation
  * find_copies() checks a workload that copies (copies.c): was each record copied exactly once?
  */
 void find_transactions(struct findings *f, const struct records *records);
-void find_copies(const struct findings *f, const struct records *records,
+void find_copies(struct findings *f, const struct records *records,
 		 struct transactions_finding *to);
 
 /* What consumers never received (skips.c), after find_reconciliations(). */

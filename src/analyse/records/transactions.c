@@ -15,7 +15,7 @@ enum {
 
 /* One workload's transactions. */
 struct transaction_reader {
-	const struct findings *f;
+	struct findings *f;
 	const struct records *records;
 	struct transactions_finding *to;
 	bool *verified;       /* per partition: read to its end */
@@ -136,9 +136,19 @@ static struct transaction_content transaction_count(const struct transaction_rea
 	return c;
 }
 
-static void note_broken(struct transactions_finding *to, const struct produced *t,
+static void note_broken(const struct transaction_reader *r, const struct produced *t,
 			uint64_t records, uint64_t found)
 {
+	struct transactions_finding *to = r->to;
+	bool is_aborted = t->outcome == OUTCOME_REJECTED;
+
+	damaged_add(&r->f->damaged, r->f,
+		    (struct damaged_records){is_aborted ? "aborted_visible"
+							: "torn_transactions",
+					     to->workload,
+					     is_aborted ? found : 1,
+					     {t->due_ns, ns_max(t->due_ns, t->done_ns)},
+					     {REF_TRANSACTION, to->workload, t->seq}});
 	if (to->n_first_broken < LOST_SHOWN)
 		to->first_broken[to->n_first_broken++] = (struct broken_transaction){
 			.first = t->seq,
@@ -150,21 +160,24 @@ static void note_broken(struct transactions_finding *to, const struct produced *
 			.done_ns = t->done_ns};
 }
 
-static void check_aborted(struct transactions_finding *to, const struct produced *t,
+static void check_aborted(const struct transaction_reader *r, const struct produced *t,
 			  const struct transaction_content *c)
 {
+	struct transactions_finding *to = r->to;
+
 	to->aborted++;
 	to->aborted_visible += c->seen;
 	if (c->seen)
-		note_broken(to, t, c->records, c->seen);
+		note_broken(r, t, c->records, c->seen);
 	else if (!c->all_verified)
 		to->unverified++;
 }
 
 /* Committed, or in doubt: then none of it may be there, too. */
-static void check_whole(struct transactions_finding *to, const struct produced *t,
+static void check_whole(const struct transaction_reader *r, const struct produced *t,
 			const struct transaction_content *c)
 {
+	struct transactions_finding *to = r->to;
 	bool is_committed = t->outcome == OUTCOME_ACKED;
 
 	to->committed += is_committed;
@@ -176,7 +189,7 @@ static void check_whole(struct transactions_finding *to, const struct produced *
 		return;
 	}
 	to->torn++;
-	note_broken(to, t, c->records, c->found);
+	note_broken(r, t, c->records, c->found);
 }
 
 /* ---- how long they took ---- */
@@ -255,9 +268,9 @@ static void read_transactions(struct transaction_reader *r)
 			r->to->records_aborted_on_purpose += c.records;
 		}
 		if (t->outcome == OUTCOME_REJECTED)
-			check_aborted(r->to, t, &c);
+			check_aborted(r, t, &c);
 		else
-			check_whole(r->to, t, &c);
+			check_whole(r, t, &c);
 	}
 	find_blocked(r);
 	find_commit_latency(r);

@@ -17,21 +17,30 @@ struct receipts {
 	int64_t **first;
 };
 
-typedef void receipt_fn(struct receipts *r, int64_t *first, int64_t at_ns);
+typedef void receipt_fn(struct receipts *r, int64_t *first, const struct consumed *row);
 
-static void note_first(UNUSED struct receipts *r, int64_t *first, int64_t at_ns)
+static void note_first(UNUSED struct receipts *r, int64_t *first,
+		       const struct consumed *row)
 {
-	if (*first == NEVER || at_ns < *first)
-		*first = at_ns;
+	if (*first == NEVER || row->received_ns < *first)
+		*first = row->received_ns;
 }
 
-static void redelivery_count_at(struct findings *f, size_t workload, int64_t at_ns)
+static void redelivery_count_at(struct findings *f, size_t workload,
+				const struct consumed *row)
 {
+	int64_t at_ns = row->received_ns;
 	struct workload_finding *w = &f->workloads[workload];
 
 	if (at_ns < f->begin_ns || at_ns >= f->end_ns)
 		return;
 	w->run.redelivered++;
+	damaged_add(&f->damaged, f,
+		    (struct damaged_records){"redelivered",
+					     workload,
+					     1,
+					     {at_ns, at_ns},
+					     record_ref_of(row->producer, row->seq)});
 	for (size_t i = 0; i < f->run->header.plan.n_phases; i++) {
 		const struct phase_finding *p = &f->phases[i];
 
@@ -40,13 +49,14 @@ static void redelivery_count_at(struct findings *f, size_t workload, int64_t at_
 	}
 }
 
-static void redelivery_count_receipt(struct receipts *r, int64_t *first, int64_t at_ns)
+static void redelivery_count_receipt(struct receipts *r, int64_t *first,
+				     const struct consumed *row)
 {
-	if (at_ns == *first)
+	if (row->received_ns == *first)
 		*first =
 			NEVER; /* this is the first one; another at that instant is not */
 	else
-		redelivery_count_at(r->f, r->workload, at_ns);
+		redelivery_count_at(r->f, r->workload, row);
 }
 
 /* The entry of the received record; NULL: it was not recorded as sent. */
@@ -70,7 +80,7 @@ static void receipts_each(struct receipts *r, receipt_fn *fn)
 		consumed_unpack(&row, p);
 		first = receipts_find_slot(r, &row);
 		if (first)
-			fn(r, first, row.received_ns);
+			fn(r, first, &row);
 	}
 }
 

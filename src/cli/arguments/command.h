@@ -225,6 +225,7 @@ int command_watch(const struct cli *cli, struct err *e);
 int command_check(const struct cli *cli, struct err *e);
 int command_validate(const struct cli *cli, struct err *e);
 int command_report(const struct cli *cli, struct err *e);
+int command_history(const struct cli *cli, struct err *e);
 int command_analyse(const struct cli *cli, struct err *e);
 int command_compare(const struct cli *cli, struct err *e);
 int command_runs(const struct cli *cli, struct err *e);

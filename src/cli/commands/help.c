@@ -14,7 +14,7 @@ static const struct {
 } command_groups[] = {
 	{"test your application", {"check"}},
 	{"run an experiment", {"run", "watch", "init", "validate", "doctor"}},
-	{"read its results", {"report", "show", "runs", "compare", "analyse"}},
+	{"read its results", {"report", "history", "show", "runs", "compare", "analyse"}},
 	{"predict what a failure would do", {"what-if", "plan", "sweep"}},
 	{"work with a cluster",
 	 {"up", "do", "status", "describe", "logs", "heal", "down"}},

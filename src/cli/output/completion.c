@@ -41,6 +41,7 @@ static struct completion_values completion_values_of(const char *arg)
 		{"SCENARIO|RUN", {COMPLETE_SCENARIOS, NULL}},
 		{"[CLUSTER]", {COMPLETE_PROJECTS, NULL}},
 		{"[RUN]", {COMPLETE_RUNS, NULL}},
+		{"[RUN] [RECORD]", {COMPLETE_RUNS, NULL}},
 		{"[RUN...]", {COMPLETE_RUNS, NULL}},
 		{"[RUN RUN...]", {COMPLETE_RUNS, NULL}},
 		{"[PROJECT|RUN]", {COMPLETE_RUNS, NULL}},

@@ -5,6 +5,7 @@
  */
 #include "report/json/results.h"
 
+#include "analyse/history/examples.h"
 #include "analyse/records/losses.h"
 
 enum { RESULTS_FORMAT = 1 };
@@ -27,6 +28,25 @@ static json_t *expect_kind_json(UNUSED const void *context, const void *expect)
 static json_t *expect_text_json(UNUSED const void *context, const void *expect)
 {
 	return value_text((*(const struct expect_plan *const *)expect)->text);
+}
+
+json_t *example_json(const void *context, const void *ref)
+{
+	char *name = record_name(((const struct results *)context)->f.run,
+				 *(const struct record_ref *)ref);
+	json_t *value = value_text(name);
+
+	free(name);
+	return value;
+}
+
+static json_t *expect_example_json(const void *context, const void *expect)
+{
+	struct record_ref ref = expectation_example(
+		&((const struct results *)context)->f,
+		*(const struct expect_plan *const *)expect);
+
+	return example_json(context, &ref);
 }
 
 json_t *verdict_json(UNUSED const void *context, const void *verdict)
@@ -53,6 +73,8 @@ static const struct json_row expectation_rows[] = {
 	 "reason for an inconclusive result"},
 	{"code", VALUE_CODE(struct expect_result, code),
 	 "code of this reason, for `kchaos explain CODE`"},
+	{"example", EXPECT_BY("s?", expect_example_json),
+	 "a record that it has counted, for `kchaos history`"},
 	{"next_steps", VALUE_MADE("[next_step]", next_steps_json),
 	 "if it failed: what to change, or where to look"},
 	{"output", VALUE_OR_NULL(struct expect_result, output),

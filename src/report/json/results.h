@@ -81,4 +81,7 @@ extern const struct json_table coverage_item_table, episode_table;
 json_t *episodes_json(const void *context, const void *findings);
 json_t *coverage_json(const void *context, const void *findings);
 
+/* The name of a struct record_ref. */
+json_make_fn example_json;
+
 #endif

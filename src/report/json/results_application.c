@@ -24,6 +24,8 @@ static const struct json_row client_problem_rows[] = {
 	 "records or ids; 0 if it is not about them"},
 	{"in_deployment", VALUE_AT(struct advised_problem, problem.in_deployment),
 	 "how many of them a deployment has caused"},
+	{"example", VALUE_BY(struct advised_problem, problem.example, "s?", example_json),
+	 "one of them, for `kchaos history`"},
 	{"text", VALUE_AT(struct advised_problem, problem.text.en), NULL},
 	{"change", VALUE_OR_NULL(struct advised_problem, change.en),
 	 "what to change, in the words of its library"},

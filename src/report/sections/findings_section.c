@@ -5,6 +5,7 @@
 #include "advice/libraries.h"
 #include "analyse/application/acceptance.h"
 #include "analyse/cluster/peculiarities.h"
+#include "analyse/history/examples.h"
 #include "base/mem.h"
 #include "expect/headline.h"
 
@@ -70,6 +71,25 @@ static void story_add_fix(struct sentences *all, struct message fix)
 		sentences_add(all, SENTENCE_DETAIL, MESSAGE(FIX, fix));
 }
 
+/* Names it at the end of the last sentence; with `kind`, in a detail of its own. */
+static void story_add_example(struct sentences *all, const struct findings *f,
+			      struct record_ref example, const char *kind)
+{
+	char *name = record_name(f->run, example);
+
+	if (!name)
+		return;
+	if (kind)
+		sentences_add(
+			all, SENTENCE_DETAIL,
+			MESSAGE(HISTORY_EXAMPLE, message_text(kind), message_text(name)));
+	else
+		message_append(&all->at[all->len - 1].text, "; ",
+			       MESSAGE(HISTORY_SUCH_AS, message_text(name)));
+	all->at[all->len - 1].example = example;
+	free(name);
+}
+
 /* ---- problems of clients ---- */
 
 /* Of one with a count. The section about the application has the evidence. */
@@ -126,6 +146,7 @@ static void story_add_problem(struct sentences *all, const struct findings *f,
 	else
 		sentences_add(all, p->is_risk ? 0 : SENTENCE_BAD,
 			      p->is_risk ? MESSAGE(FOUND_WARNING, m) : m);
+	story_add_example(all, f, p->example, NULL);
 	story_add_fix(all, library_advice(c, p));
 }
 
@@ -205,6 +226,31 @@ static size_t story_add_steps(struct sentences *all, const struct findings *f,
 	return own.len;
 }
 
+static void story_add_failure(struct sentences *all, const struct findings *f,
+			      const struct ranked_findings *ranked,
+			      const struct ranked_finding *x, struct next_steps *told)
+{
+	const struct expect_plan *expect = x->result->expect;
+	bool is_explained = application_explains(f, expect);
+	struct record_ref example = {0};
+	struct message m = MESSAGE_NONE;
+
+	if (is_explained)
+		m = failure_rest(f, ranked, x);
+	else if (x->rank)
+		m = failure_sentence(f, x->result);
+	if (x->result->is_upper_limit)
+		example = is_explained ? unexplained_example(f, expect)
+				       : expectation_example(f, expect);
+	sentences_add(all, SENTENCE_BAD, m);
+	if (m.en)
+		story_add_example(all, f, example, NULL);
+	if (!story_add_steps(all, f, x->result, told) && m.id == MSG_FOUND_REST)
+		story_add_fix(all, MESSAGE_PLAIN(FIX_REST));
+	if (!m.en && !is_explained)
+		story_add_example(all, f, example, expect->kind);
+}
+
 /* If the run ended before the first fault, the verdict's sentence has the reason for all expectations. */
 static bool result_is_undecided(const struct findings *f, const struct expect_result *j)
 {
@@ -267,19 +313,11 @@ struct sentences story_findings(const struct findings *f, const struct verdicts 
 
 	for (size_t i = 0; i < ranked.len; i++) {
 		const struct ranked_finding *x = &ranked.at[i];
-		struct message m = MESSAGE_NONE;
 
-		if (x->problem) {
+		if (x->problem)
 			story_add_problem(&all, f, x->client, x->problem);
-			continue;
-		}
-		if (application_explains(f, x->result->expect))
-			m = failure_rest(f, &ranked, x);
-		else if (x->rank)
-			m = failure_sentence(f, x->result);
-		sentences_add(&all, SENTENCE_BAD, m);
-		if (!story_add_steps(&all, f, x->result, &told) && m.id == MSG_FOUND_REST)
-			story_add_fix(&all, MESSAGE_PLAIN(FIX_REST));
+		else
+			story_add_failure(&all, f, &ranked, x, &told);
 	}
 	story_add_unused_acceptances(&all, f);
 	if (!v->fix.en)

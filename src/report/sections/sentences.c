@@ -17,7 +17,8 @@
 void sentences_add(struct sentences *all, unsigned flags, struct message text)
 {
 	if (text.en)
-		*GROW(all->at, all->len) = (struct sentence){text, flags};
+		*GROW(all->at, all->len) = (struct sentence){.text = text,
+							     .flags = flags};
 }
 
 struct sentences sentences_of(struct message text)

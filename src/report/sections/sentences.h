@@ -26,6 +26,8 @@ struct sentences {
 	struct sentence {
 		struct message text;
 		unsigned flags;
+		/* Of a finding about records: the one that its text ends with. */
+		struct record_ref example;
 	} * at;
 	size_t len;
 };

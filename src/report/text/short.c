@@ -1,6 +1,7 @@
 /* short.c - the last screen of a run: which sections it has, with their labels, and what gives way so that it fits. */
 #include "report/text/text.h"
 
+#include "analyse/common/record_names.h"
 #include "report/sections/story.h"
 
 /* Of a terminal of 24, with a prompt below them. */
@@ -81,6 +82,19 @@ static void short_print_files(const struct text *t, const struct screen *s)
 		(void)tree_add_entry(t->tree, "details", ENTRY_COLUMN, "kchaos report");
 }
 
+static void short_print_proof(const struct text *t, const struct screen *s)
+{
+	char *name = NULL;
+
+	for (size_t i = 0; i < s->findings.len && !name; i++)
+		name = record_name(t->f->run, s->findings.at[i].example);
+	if (name)
+		(void)tree_add(t->tree, BLOCK_RAW, "%-*skchaos history %s%s%s\n",
+			       ENTRY_COLUMN, "proof", s->dir ? s->dir : "",
+			       s->dir ? " " : "", name);
+	free(name);
+}
+
 static void short_print_body(const struct text *t, const struct screen *s)
 {
 	const struct report r = short_report(t, t->tree);
@@ -99,6 +113,7 @@ static void short_print_body(const struct text *t, const struct screen *s)
 	short_print_coverage(t);
 	short_print_notes(t);
 	short_print_files(t, s);
+	short_print_proof(t, s);
 	section_add(&r, SECTION_EXPECTATIONS);
 }
 
