@@ -6,6 +6,7 @@
  */
 #include "analyse/analyse.h"
 #include "analyse/findings/findings.h"
+#include "analyse/history/history.h"
 #include "base/mem.h"
 #include "base/rng.h"
 #include "report/html/page.h"
@@ -151,6 +152,24 @@ static void tell(const struct run *run, const struct findings *f)
 	strbuf_release(&out);
 }
 
+/* As `kchaos history`. The last record has the most rows and events before it. */
+static void tell_history(const struct run *run, size_t seq, double analysis_ms)
+{
+	double start = now_ms(CLOCK_MONOTONIC);
+	struct findings f;
+	struct history h;
+	struct err e = {0};
+
+	if (findings_make_outline(&f, run, NULL, &e) < 0)
+		return;
+	h = history_make(&f, record_ref_of(0, seq));
+	(void)printf(
+		"the history of its last record: %zu steps, in %.2f of the time of the findings\n",
+		h.len, (now_ms(CLOCK_MONOTONIC) - start) / analysis_ms);
+	history_release(&h);
+	findings_release(&f);
+}
+
 int main(int argc, char **argv)
 {
 	size_t n = argc > 1 ? (size_t)strtoul(argv[1], NULL, 10) : 3600 * RATE;
@@ -194,6 +213,7 @@ int main(int argc, char **argv)
 		"events: %.0f ms (%.0f ms of CPU; %zu windows)\n",
 		n, run.timeline.len, start, cpu, f.workloads[0].n_windows);
 	tell(&run, &f);
+	tell_history(&run, n - 1, start);
 	findings_release(&f);
 	for (size_t i = 0; i < 3; i++)
 		free((void *)(uintptr_t)ledgers[i].rows);
