@@ -28,6 +28,7 @@
 	X(HISTORY_READ, "read by {0} from {1}", "прочитана консьюмером {0} из {1}") \
 	X(HISTORY_READ_PART, "{0} ({1}) read its record {2}", "{0} ({1}) прочитал её запись {2}") \
 	X(HISTORY_UNREAD, "not read by {0}", "не прочитана консьюмером {0}") \
+	X(HISTORY_UNFINISHED, "{0} ended before it had finished its work on it", "{0} завершился, не закончив её обработку") \
 	X(HISTORY_GROUP_COMMIT, "group {0} has committed it", "группа {0} зафиксировала её офсет") \
 	X(HISTORY_UNCOMMITTED, "a consumer group has not committed it", "одна из групп консьюмеров его не зафиксировала") \
 	X(HISTORY_FOUND_AT, "found at {0}", "найдена в {0}") \

@@ -207,6 +207,24 @@ static void history_add_readers(struct history_draft *d, uint64_t first, uint64_
 	free(has_read);
 }
 
+static void history_add_unfinished(struct history_draft *d)
+{
+	for (size_t i = 0; i < d->run->timeline.len; i++) {
+		const struct event *ev = &d->run->timeline.at[i];
+		const struct workload_plan *w =
+			ev->name && fact_id(&ev->fact) == FACT_UNFINISHED
+				? plan_workload(&d->run->header.plan, ev->name)
+				: NULL;
+
+		if (w && w->topic && strcmp(w->topic, d->topic) == 0 &&
+		    strtoll(fact_value(&ev->fact, "partition"), NULL, 10) ==
+			    d->partition &&
+		    strtoll(fact_value(&ev->fact, "offset"), NULL, 10) == d->offset)
+			history_add(d, ev->at_ns, HISTORY_UNREAD,
+				    MESSAGE(HISTORY_UNFINISHED, message_text(w->name)));
+	}
+}
+
 /* ---- transactions ---- */
 
 /* Tells of the one that has the record. False: there is none. */
@@ -348,6 +366,7 @@ void history_of_record(struct history_draft *d)
 		history_add_sending(d, row);
 	else if (history_has_later_row(d))
 		history_add(d, NEVER, HISTORY_NOTE, MESSAGE_PLAIN(HISTORY_NO_ROW));
+	history_add_unfinished(d);
 	history_add_ranges(d);
 	other = history_add_stored(d);
 	if (d->out.len)

@@ -41,7 +41,7 @@ def of_record(h: History, index: int, seq: int, finding: str) -> Iterator[str]:
     run, only = h.run, range(seq, seq + 1)
     row = next((row for row in run.produced(run.workloads[index]) if row.seq == seq), None)
     if row is None:
-        ranges = ledger(run.folder / "settle/copies", "<IIHB")
+        ranges = ledger(run.folder / "settle/copies", "<IIHB") + [(f.seq, 1, f.producer, 0) for f in run.found]
         yield from differs("copies", len(h.texts("found")), sum(of == index and first <= seq < first + n for first, n, of, _ in ranges))
         return
     own = [found for found in run.found if found.producer == index]
