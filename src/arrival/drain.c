@@ -51,6 +51,7 @@ struct drain *drain_new(const struct stage_context *context,
 		stage_reader_init(&d->stages[i].reader, context, &plan->arrives[i],
 				  &requests.series, requests.len);
 		d->stages[i].reader.assigned = &d->requests.assigned;
+		d->stages[i].reader.aliases = requests.aliases;
 	}
 	return d;
 }
@@ -93,6 +94,21 @@ static uint64_t drain_tally(const struct drain *d, struct drain_stage *s)
 	return digest;
 }
 
+/* Does it lack an id that is in its topic, but could not be recognized by an alias? */
+static bool drain_lacks_alias(const struct drain *d, const struct drain_stage *s)
+{
+	int source = stage_source(d->plan, (size_t)(s - d->stages));
+
+	if (!s->reader.plan->has_aliases || !d->requests.aliases ||
+	    source == FROM_REQUEST)
+		return false;
+	for (uint32_t seq = 0; seq < d->requests.len; seq++)
+		if (drain_lacks(d, s, seq) && d->stages[source].reader.counts[seq] &&
+		    !id_aliases_identify(d->requests.aliases, seq))
+			return true;
+	return false;
+}
+
 /* Has anything changed? So it has if the stage is back: nothing could arrive while it was away. */
 static bool drain_read_stage(const struct drain *d, struct drain_stage *s)
 {
@@ -107,6 +123,9 @@ static bool drain_read_stage(const struct drain *d, struct drain_stage *s)
 	if (d->requests.assigned.has_repetitions)
 		(void)err_set(&s->failure, CODE_NOT_READ,
 			      "the server gave several requests the same id");
+	else if (drain_lacks_alias(d, s))
+		(void)err_set(&s->failure, CODE_NOT_READ,
+			      "some records have no unique key or header");
 	else if (s->missing && stage_transience(&s->reader))
 		(void)err_set(&s->failure, CODE_NOT_READ, "%s",
 			      stage_transience(&s->reader));
@@ -320,7 +339,7 @@ static struct event *drain_add_event(const struct drain *d, size_t stage,
 	ev->read = r->read;
 	ev->dead_letters = r->dead_letters;
 	ev->complete = !failure->code;
-	ev->text = failure->code ? xstrdup(failure->msg) : NULL;
+	ev->text = xstrdup_or_null(failure->code ? failure->msg : r->log_doubt);
 	ev->up = d->is_drained;
 	ev->late_ns = d->ended_ns - d->began_ns;
 	return ev;

@@ -5,8 +5,8 @@
 #include "base/word_list.h"
 #include "model/plan/path.h"
 
-static bool client_has_group_in(const struct live_client *c, const struct watched *w,
-				const char *topic)
+bool client_has_group_in(const struct live_client *c, const struct watched *w,
+			 const char *topic)
 {
 	const struct watched_topic *t = watched_topic(w, topic);
 
@@ -73,7 +73,7 @@ static bool topic_may_feed(const struct path_survey *s, size_t topic,
 {
 	const struct surveyed_place *t = &s->at[topic];
 
-	if (t->plan.kind != STAGE_TOPIC || t == p)
+	if (t->plan.kind != STAGE_TOPIC || t == p || p->unrelated_topics & 1U << topic)
 		return false;
 	if (p->plan.kind != STAGE_TOPIC)
 		return t->readers.len && !(p->delayed_topics & 1U << topic) &&
@@ -97,25 +97,56 @@ static int survey_first_topic(const struct path_survey *s)
 	return first;
 }
 
-/* The latest topic that may feed it. A first topic follows the table that it has waited for, by preference an outbox. */
-static int survey_parent(const struct path_survey *s, const struct surveyed_place *p)
+/* Of a table whose writer gets the ids only from Kafka: the earliest topic that it reads; else FROM_REQUEST. In request and
+ * reply, a hold also delays the responses, and the topics of callers that wait for each reply. */
+static int survey_writers_topic(const struct path_survey *s,
+				const struct surveyed_place *p)
+{
+	int first = survey_first_topic(s), topic = FROM_REQUEST;
+
+	if (p->plan.kind != STAGE_TABLE || !p->plan.by || first < 0 ||
+	    (p->delays_responses && p->delayed_topics & 1U << first) ||
+	    (s->at[first].plan.by && strcmp(s->at[first].plan.by, p->plan.by) == 0))
+		return topic;
+	for (size_t i = 0; i < s->len; i++)
+		if (text_list_has(&s->at[i].readers, p->plan.by) &&
+		    (topic < 0 || topic_is_earlier(&s->at[i], &s->at[topic])))
+			topic = (int)i;
+	return topic;
+}
+
+/* The table that a first topic has waited for, by preference an outbox. */
+static int survey_table_before(const struct path_survey *s,
+			       const struct surveyed_place *p)
 {
 	int parent = FROM_REQUEST;
 
-	if (p->delays_responses)
+	for (size_t i = 0; i < s->len; i++)
+		if (s->at[i].delays_responses && !s->at[i].plan.has_aliases &&
+		    s->at[i].delayed_topics & 1U << (p - s->at) &&
+		    survey_writers_topic(s, &s->at[i]) < 0 &&
+		    (parent < 0 || s->at[parent].plan.role != STAGE_PASSES_ON))
+			parent = (int)i;
+	return parent;
+}
+
+/* The latest topic that may feed it. */
+static int survey_parent(const struct path_survey *s, const struct surveyed_place *p)
+{
+	int parent = FROM_REQUEST, read = survey_writers_topic(s, p);
+
+	if (p->delays_responses && read < 0)
 		return parent;
 	for (size_t i = 0; i < s->len; i++)
 		if (topic_may_feed(s, i, p) &&
 		    (parent < 0 || topic_is_earlier(&s->at[parent], &s->at[i])))
 			parent = (int)i;
-	if (parent >= 0 || p->plan.kind != STAGE_TOPIC)
-		return parent >= 0 ? parent : survey_first_topic(s);
-	for (size_t i = 0; i < s->len; i++)
-		if (s->at[i].delays_responses &&
-		    s->at[i].delayed_topics & 1U << (p - s->at) &&
-		    (parent < 0 || s->at[parent].plan.role != STAGE_PASSES_ON))
-			parent = (int)i;
-	return parent;
+	if (parent >= 0 || read >= 0)
+		return parent >= 0 ? parent : read;
+	if (p->plan.has_aliases)
+		return FROM_REQUEST;
+	return p->plan.kind == STAGE_TOPIC ? survey_table_before(s, p)
+					   : survey_first_topic(s);
 }
 
 /* Of a table: the only reader of its topic, or else the writer of the first one. NULL: unknown. */
@@ -149,6 +180,22 @@ static int survey_only_source(const struct path_survey *s, const struct surveyed
 	return ways == 1 ? source : UNPLACED;
 }
 
+/* Responses have waited for it, and so has a topic of replies, but not that of requests: anyone on the way may write it. */
+static bool table_is_within_reply(const struct path_survey *s,
+				  const struct surveyed_place *p)
+{
+	int first = survey_first_topic(s);
+
+	if (p->plan.by || !p->delays_responses || first < 0 || !s->at[first].plan.by ||
+	    p->delayed_topics & 1U << first)
+		return false;
+	for (size_t i = 0; i < s->len; i++)
+		if (p->delayed_topics & 1U << i &&
+		    text_list_has(&s->at[i].readers, s->at[first].plan.by))
+			return true;
+	return false;
+}
+
 struct arrangement {
 	const struct path_survey *survey;
 	struct workload_plan *out;
@@ -178,6 +225,12 @@ static void arrangement_add_after(struct arrangement *a, int parent)
 				     : survey_parent(s, &s->at[i]);
 		struct stage_plan plan;
 
+		if (table_is_within_reply(s, &s->at[i]))
+			source = UNPLACED;
+		/* An id has an alias only once it is in a topic. */
+		if (s->at[i].plan.has_aliases &&
+		    (source < 0 || s->at[i].unrelated_topics & 1U << source))
+			continue;
 		if ((source == UNPLACED ? FROM_REQUEST : source) != parent)
 			continue;
 		plan = stage_plan_copy(&s->at[i].plan);
@@ -194,7 +247,6 @@ static void arrangement_add_after(struct arrangement *a, int parent)
 
 void path_survey_arrange(const struct path_survey *s, struct workload_plan *w)
 {
-	const struct surveyed_place other = {.plan.kind = STAGE_COMMAND};
 	struct arrangement a = {.survey = s, .out = w};
 	struct stage_plan *given = w->arrives;
 	size_t n_given = w->n_arrives;
@@ -202,10 +254,15 @@ void path_survey_arrange(const struct path_survey *s, struct workload_plan *w)
 	w->arrives = NULL;
 	w->n_arrives = 0;
 	arrangement_add_after(&a, FROM_REQUEST);
-	for (size_t i = 0; i < n_given; i++)
+	for (size_t i = 0; i < n_given; i++) {
+		const struct surveyed_place other = {
+			.plan = {.kind = STAGE_COMMAND,
+				 .by = given[i].kind == STAGE_LOG ? given[i].by : NULL}};
+
 		if (given[i].skips == (int)i)
 			arrangement_add(&a, given[i], survey_parent(s, &other));
 		else
 			*GROW(w->arrives, w->n_arrives) = given[i];
+	}
 	free(given);
 }

@@ -3,6 +3,7 @@
 #include "arrival/stage_roles.h"
 #include "arrival/table_script.h"
 #include "base/log.h"
+#include "base/mem.h"
 #include "model/plan/path.h"
 
 /* The times of a hold are known to within this. */
@@ -38,6 +39,13 @@ static struct sample place_sample(const struct place *p, const struct sent_reque
 	return s;
 }
 
+/* Keys that are deleted soon, such as locks, are few. */
+static bool place_is_filling(const struct place *p, struct sample s)
+{
+	return s.found < s.ids && !p->reader.is_transient &&
+	       place_count_ids(p) > (p->reader.may_be_deleted ? s.ids / 4 : 0);
+}
+
 /* A topic with a reader has the sample, and no place has only a part of it. */
 static bool survey_is_settled(const struct places *all, const struct watched *w)
 {
@@ -50,8 +58,7 @@ static bool survey_is_settled(const struct places *all, const struct watched *w)
 				? watched_topic(w, all->at[i]->plan.target)
 				: NULL;
 
-		if (s.found < s.ids && place_count_ids(all->at[i]) &&
-		    !all->at[i]->reader.is_transient)
+		if (place_is_filling(all->at[i], s))
 			return false;
 		has_topic |= s.found && t && t->n_readers;
 	}
@@ -79,6 +86,30 @@ static bool path_survey_read(struct places *all, const struct workload_plan *w,
 	is_settled = survey_is_settled(all, now);
 	watched_free(now);
 	return is_settled;
+}
+
+static void place_await_sample(struct place *p, const struct sent_requests *sent,
+			       int64_t until_ns)
+{
+	const struct stage_context *c = p->reader.context;
+
+	while (place_read(p) && place_is_filling(p, place_sample(p, sent)) &&
+	       clock_now(c->clock) < until_ns && !atomic_load(c->cancel))
+		stage_pause(c, SURVEY_PAUSE_NS);
+}
+
+/* After the topics have been read. */
+static void path_survey_read_aliased(struct places *all, const struct workload_plan *w)
+{
+	const struct stage_context *c = all->context;
+	size_t from = all->len;
+	int64_t until_ns;
+
+	for (size_t i = 0; i < w->databases.len; i++)
+		places_add_aliased_tables(all, w->databases.items[i]);
+	until_ns = clock_now(c->clock) + SURVEY_NS / 2;
+	for (size_t i = from; i < all->len; i++)
+		place_await_sample(all->at[i], all->requests, until_ns);
 }
 
 static void place_warn(const struct place *p, const char *what, const char *why)
@@ -111,6 +142,45 @@ static void survey_hold_table(struct surveyed_place *taken, const struct place *
 	stage_pause(p->reader.context, 2 * HOLD_ERROR_NS);
 }
 
+/* A view of the requests with the aliases of this topic alone. The caller frees those. */
+static struct sent_requests requests_in_topic(const struct stage_context *c,
+					      const struct sent_requests *sent,
+					      const struct stage_plan *topic)
+{
+	struct sent_requests view = *sent;
+	struct places one = {.context = c, .requests = &view};
+
+	view.aliases = id_aliases_new(sent->len);
+	places_add(&one, topic);
+	(void)places_read(&one);
+	places_release(&one);
+	return view;
+}
+
+/* A service may store a key that it makes up for its own records. That says nothing of the records which it reads. */
+static unsigned survey_unrelated_topics(const struct path_survey *s,
+					const struct place *table,
+					const struct sent_requests *sent)
+{
+	unsigned topics = 0;
+
+	for (size_t i = 0; i < s->len && s->at[i].plan.kind == STAGE_TOPIC; i++) {
+		struct sent_requests view = requests_in_topic(table->reader.context, sent,
+							      &s->at[i].plan);
+		struct places one = {.context = table->reader.context, .requests = &view};
+		struct sample found;
+
+		places_add(&one, &table->plan);
+		if (id_aliases_unique(view.aliases)->len)
+			(void)places_read(&one);
+		found = place_sample(one.at[0], &view);
+		topics |= found.found < found.ids ? 1U << i : 0;
+		places_release(&one);
+		id_aliases_free(view.aliases);
+	}
+	return topics;
+}
+
 /* A table is among the places because it had an id. */
 static void path_survey_take(struct path_survey *s, const struct place *p,
 			     const struct sent_requests *sent, size_t room)
@@ -122,7 +192,9 @@ static void path_survey_take(struct path_survey *s, const struct place *p,
 	const char *why_not = s->len == room ? "the path is too long" : NULL;
 
 	/* The account of the run names it. */
-	if (p->reader.is_transient)
+	if (p->reader.is_transient ||
+	    ((p->reader.may_be_deleted || p->plan.has_aliases) &&
+	     found.found < found.ids))
 		return;
 	if (p->failure.code)
 		why_not = p->failure.msg;
@@ -138,6 +210,8 @@ static void path_survey_take(struct path_survey *s, const struct place *p,
 	taken.plan.times = is_emptied ? 1 : (int)found.least_times;
 	stage_set_role(&taken.plan, is_emptied ? STAGE_PASSES_ON : STAGE_KEEPS, p, sent);
 	taken.plan.is_unsure = found.least_times < found.most_times;
+	if (p->plan.has_aliases)
+		taken.unrelated_topics = survey_unrelated_topics(s, p, sent);
 	if (is_table)
 		survey_hold_table(&taken, p);
 	s->at[s->len++] = taken;
@@ -155,6 +229,8 @@ void path_survey_find(struct path_survey *s, const struct stage_context *c,
 	     !atomic_load(c->cancel);
 	     is_first = false)
 		stage_pause(c, SURVEY_PAUSE_NS);
+	path_survey_read_aliased(&all, w);
+	s->n_requests = sent->len;
 	for (size_t k = 0; k < ARRAY_LEN(kinds); k++)
 		for (size_t i = 0; i < all.len; i++)
 			if (all.at[i]->plan.kind == kinds[k])
@@ -203,6 +279,102 @@ void path_survey_time(struct path_survey *s, const struct stage_context *c,
 		if (s->at[i].held_until_ns != NEVER)
 			survey_time_table(&s->at[i], &topics);
 	places_release(&topics);
+}
+
+/* ---- logs ---- */
+
+struct log_search {
+	const struct stage_context *context;
+	const struct sent_requests *sent;
+	struct workload_plan *out;
+	int64_t until_ns;
+	/* A reading of the current log has had an id. */
+	bool has_some;
+};
+
+static bool log_search_try(struct log_search *s, const struct wanted_log *log,
+			   const char *contains, bool has_aliases)
+{
+	struct places one = {.context = s->context, .requests = s->sent};
+	struct stage_plan plan = {.kind = STAGE_LOG,
+				  .target = xstrdup(log->origin),
+				  .by = xstrdup(log->origin),
+				  .contains = xstrdup_or_null(contains),
+				  .has_aliases = has_aliases,
+				  .skips = (int)s->out->n_arrives - 1 - log->topic,
+				  .times = 1};
+	struct sample found;
+	bool has_all;
+
+	places_add(&one, &plan);
+	place_await_sample(one.at[0], s->sent, s->until_ns);
+	found = place_sample(one.at[0], s->sent);
+	has_all = found.ids && found.found == found.ids;
+	s->has_some |= place_count_ids(one.at[0]) > 0;
+	stage_set_role(&plan, STAGE_KEEPS, one.at[0], s->sent);
+	if (has_all)
+		*GROW(s->out->arrives, s->out->n_arrives) = plan;
+	else
+		stage_plan_release(&plan);
+	places_release(&one);
+	return has_all;
+}
+
+static bool log_search_lines(struct log_search *s, const struct wanted_log *log,
+			     bool has_aliases)
+{
+	/* What only a reader prints. The first is in the names of Spring's listener threads. */
+	static const char *const marks[] = {"-C-", "consumed", "consuming", "from kafka",
+					    "from topic"};
+
+	if (!log->is_also_writer)
+		return log_search_try(s, log, NULL, has_aliases);
+	for (size_t i = 0; i < ARRAY_LEN(marks); i++)
+		if (log_search_try(s, log, marks[i], has_aliases))
+			return true;
+	return false;
+}
+
+static bool log_search_aliases(struct log_search *s, const struct wanted_log *log)
+{
+	struct sent_requests view = requests_in_topic(s->context, s->sent,
+						      &s->out->arrives[log->topic]);
+	struct log_search aliased = {s->context, &view, s->out, s->until_ns, false};
+	bool is_found = id_aliases_unique(view.aliases)->len &&
+			log_search_lines(&aliased, log, true);
+
+	id_aliases_free(view.aliases);
+	return is_found;
+}
+
+void path_survey_add_logs(const struct path_survey *s, const struct stage_context *c,
+			  struct workload_plan *w, const struct sent_requests *sent,
+			  const struct wanted_logs *wanted)
+{
+	/* Later requests may still wait in an outbox. */
+	struct sent_requests surveyed = *sent;
+	struct log_search search = {c, &surveyed, w, clock_now(c->clock) + SURVEY_NS / 2,
+				    false};
+
+	surveyed.len = s->n_requests < sent->len ? s->n_requests : sent->len;
+	for (size_t i = 0; i < wanted->len && w->n_arrives < STAGES_MAX; i++) {
+		const struct wanted_log *log = &wanted->at[i];
+
+		search.has_some = false;
+		if (log_search_lines(&search, log, false) ||
+		    log_search_aliases(&search, log))
+			continue;
+		if (search.has_some)
+			log_warning(
+				CODE_STAGE_UNREAD, "run",
+				"log %s is not judged: it has only some of the ids; if its output is buffered, turn that off, as with PYTHONUNBUFFERED=1",
+				log->origin);
+		else if (log->is_also_writer)
+			log_warning(
+				CODE_STAGE_UNREAD, "run",
+				"log %s is not judged: it both sends and reads the ids; if the reader prints them, name a text of its lines with '--arrives log:%s:TEXT'",
+				log->origin, log->origin);
+	}
 }
 
 void path_survey_release(struct path_survey *s)

@@ -20,6 +20,8 @@ struct surveyed_place {
 	int64_t held_until_ns;
 	bool delays_responses;
 	unsigned delayed_topics;
+	/* Of a table with aliases: the topics whose records lack them, as bits. */
+	unsigned unrelated_topics;
 	/* Its store has no lock, so `writers` are all who are connected. */
 	bool has_no_lock;
 	/* the addresses of those who waited */
@@ -29,6 +31,8 @@ struct surveyed_place {
 struct path_survey {
 	struct surveyed_place at[STAGES_MAX];
 	size_t len;
+	/* The requests that path_survey_find() had. */
+	size_t n_requests;
 };
 
 void path_survey_find(struct path_survey *s, const struct stage_context *c,
@@ -47,6 +51,28 @@ void path_survey_name_writer(struct path_survey *s, const char *service,
 void path_survey_ignore_client(struct path_survey *s, const char *addresses);
 /* Puts the places before the stages that the workload has. */
 void path_survey_arrange(const struct path_survey *s, struct workload_plan *w);
+
+/* path_logs.c, pure: the logs that would show a reader which no stage shows. Their names are borrowed from `t`. */
+struct wanted_logs {
+	struct wanted_log {
+		const char *origin;
+		/* the stage that it reads */
+		int topic;
+		/* It has the ids before the topic, too, and may print them then. */
+		bool is_also_writer;
+	} at[STAGES_MAX];
+	size_t len;
+};
+struct wanted_logs path_wanted_logs(const struct workload_plan *w,
+				    const struct live_traffic *t,
+				    const struct watched *now);
+bool client_has_group_in(const struct live_client *c, const struct watched *w,
+			 const char *topic);
+
+/* After path_survey_arrange(): appends those that have the ids. */
+void path_survey_add_logs(const struct path_survey *s, const struct stage_context *c,
+			  struct workload_plan *w, const struct sent_requests *sent,
+			  const struct wanted_logs *wanted);
 
 void path_survey_release(struct path_survey *s);
 

@@ -10,6 +10,7 @@ void sent_requests_release(struct sent_requests *s)
 {
 	free(s->at);
 	assigned_ids_release(&s->assigned);
+	id_aliases_free(s->aliases);
 	*s = (struct sent_requests){0};
 }
 
@@ -33,6 +34,7 @@ static struct place *place_new(const struct places *all, const struct stage_plan
 	stage_reader_init(&p->reader, all->context, &p->plan, &all->requests->series,
 			  all->requests->len);
 	p->reader.assigned = &all->requests->assigned;
+	p->reader.aliases = all->requests->aliases;
 	return p;
 }
 
@@ -70,10 +72,13 @@ void places_add_topics(struct places *all, const struct watched *w,
 	}
 }
 
-int places_add_tables(struct places *all, const char *service, struct err *e)
+static int places_search_tables(struct places *all, const char *service, bool has_aliases,
+				struct err *e)
 {
-	struct stage_plan plan = {
-		.kind = STAGE_TABLE, .service = xstrdup(service), .times = 1};
+	struct stage_plan plan = {.kind = STAGE_TABLE,
+				  .service = xstrdup(service),
+				  .has_aliases = has_aliases,
+				  .times = 1};
 	struct place *whole = place_new(all, &plan);
 	int rc = stage_read(&whole->reader, PLACE_READ_NS, e);
 
@@ -90,7 +95,18 @@ int places_add_tables(struct places *all, const char *service, struct err *e)
 	return rc;
 }
 
-static uint64_t place_read(struct place *p)
+int places_add_tables(struct places *all, const char *service, struct err *e)
+{
+	return places_search_tables(all, service, false, e);
+}
+
+void places_add_aliased_tables(struct places *all, const char *service)
+{
+	if (all->requests->aliases && id_aliases_unique(all->requests->aliases)->len)
+		(void)places_search_tables(all, service, true, &(struct err){0});
+}
+
+uint64_t place_read(struct place *p)
 {
 	uint64_t n = 0;
 

@@ -20,6 +20,8 @@ struct sent_requests {
 	struct sent_request *at;
 	size_t len;
 	struct assigned_ids assigned;
+	/* Learned while topics are read; NULL: none are needed. */
+	struct id_aliases *aliases;
 };
 
 void sent_requests_release(struct sent_requests *s);
@@ -30,6 +32,8 @@ struct place {
 	struct err failure;
 };
 
+/* Returns the number of ids in it. */
+uint64_t place_read(struct place *p);
 /* Each counts once. */
 size_t place_count_ids(const struct place *p);
 
@@ -47,6 +51,8 @@ void places_add(struct places *all, const struct stage_plan *plan);
 void places_add_topics(struct places *all, const struct watched *w,
 		       const struct workload_plan *except);
 int places_add_tables(struct places *all, const char *service, struct err *e);
+/* The further ones that have aliases of ids. */
+void places_add_aliased_tables(struct places *all, const char *service);
 /* Returns the number of ids in all of them. */
 uint64_t places_read(struct places *all);
 void places_release(struct places *all);

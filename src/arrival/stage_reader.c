@@ -23,8 +23,13 @@ static void stage_on_id(void *arg, uint32_t seq)
 {
 	struct stage_reader *r = arg;
 
+	r->n_seen++;
 	if (seq >= r->n_seqs || (r->last_record && r->last_record[seq] == r->read))
 		return;
+	if (r->plan->kind == STAGE_LOG && r->counts[seq])
+		return;
+	r->n_counted++;
+	r->last_seq = seq;
 	if (r->last_record) {
 		r->identical_copies += r->counts[seq] && r->last_digest[seq] == r->digest;
 		r->last_record[seq] = r->read;
@@ -92,12 +97,15 @@ static uint64_t stage_digest(uint64_t digest, const void *bytes, size_t n)
 	return digest;
 }
 
-static void stage_search_text(struct stage_reader *r, const void *bytes, size_t n)
+void stage_search_text(struct stage_reader *r, const void *bytes, size_t n)
 {
 	id_search_feed(&r->search, bytes, n);
 	id_search_break(&r->search);
 	if (r->assigned)
 		assigned_ids_search(r->assigned, bytes, n, stage_on_id, r);
+	if (r->aliases && r->plan->has_aliases)
+		assigned_ids_search(id_aliases_unique(r->aliases), bytes, n, stage_on_id,
+				    r);
 }
 
 /* A key, value, header or column. */
@@ -126,10 +134,21 @@ static bool record_is_dead_letter(const struct kmessage *m, const char *topic)
 	return is;
 }
 
+/* A part with the id itself is no alias. */
+static void stage_offer_alias(struct stage_reader *r, const void *bytes, size_t n)
+{
+	uint64_t before = r->n_seen;
+
+	stage_search_text(r, bytes, n);
+	if (r->n_seen == before)
+		id_aliases_offer(r->aliases, bytes, n, r->last_seq);
+}
+
 static void stage_on_record(void *arg, const struct kmessage *m)
 {
 	struct stage_reader *r = arg;
 	const void *header;
+	uint64_t before = r->n_counted;
 	bool is_append_time;
 	size_t len;
 
@@ -145,6 +164,11 @@ static void stage_on_record(void *arg, const struct kmessage *m)
 	stage_search_part(r, m->value, m->value_len);
 	for (size_t i = 0; kmessage_header(m, i, &header, &len); i++)
 		stage_search_part(r, header, len);
+	if (!r->aliases || r->n_counted != before + 1)
+		return;
+	stage_offer_alias(r, m->key, m->key_len);
+	for (size_t i = 0; kmessage_header(m, i, &header, &len); i++)
+		stage_offer_alias(r, header, len);
 }
 
 static bool stage_may_continue(void *arg)
@@ -222,6 +246,8 @@ static void stage_end_row(struct stage_reader *r)
 	if (!r->plan->target && str_starts(line, TABLE_MARK)) {
 		free(r->table);
 		r->table = xstrdup(line + strlen(TABLE_MARK));
+	} else if (strcmp(line, TRANSIENT_MARK "deletes") == 0) {
+		r->may_be_deleted = true;
 	} else if (str_starts(line, TRANSIENT_MARK)) {
 		r->is_transient |= r->line.len > strlen(TRANSIENT_MARK);
 	} else {
@@ -232,7 +258,7 @@ static void stage_end_row(struct stage_reader *r)
 
 const char *stage_transience(const struct stage_reader *r)
 {
-	return r->is_transient && !r->plan->is_role_given
+	return (r->is_transient || r->may_be_deleted) && !r->plan->is_role_given
 		       ? "its entries expire or are removed, so a missing one proves no loss"
 		       : NULL;
 }
@@ -266,7 +292,11 @@ static int stage_call_table(const struct stage_reader *r, const char *function,
 			    struct streamed_command command, int *out_code,
 			    struct strbuf *errors, struct err *e)
 {
-	struct table_filter filter = table_filter_make(&r->series, r->assigned);
+	/* Aliases may be secrets, and a server may log its queries. */
+	struct table_filter filter = r->plan->has_aliases
+					     ? (struct table_filter){.form = "",
+								     .keys = xstrdup("")}
+					     : table_filter_make(&r->series, r->assigned);
 	char *script = table_script();
 	const char *const argv[] = {"sh",
 				    "-c",
@@ -502,6 +532,10 @@ int stage_read(struct stage_reader *r, int64_t timeout_ns, struct err *e)
 	if (r->plan->kind == STAGE_TOPIC)
 		return stage_read_topic(r, timeout_ns, e);
 	stage_forget(r);
+	if (r->plan->kind == STAGE_LOG) {
+		stage_read_log(r);
+		return 0;
+	}
 	rc = r->plan->kind == STAGE_URL ? stage_read_url(r, timeout_ns, e)
 					: stage_read_command(r, timeout_ns, e);
 	if (rc < 0)

@@ -1,6 +1,6 @@
 /*
  * stage_reader.h - counts the ids of one workload at one stage of its `arrives`: in a topic or table, in the response of a URL,
- * or in the standard output of a command. Nothing of what is read is kept but these counts.
+ * in a log, or in the output of a command. Nothing of what is read is kept but these counts.
  *
  * Owner: the caller; stage_reader_release(). Threads: one at a time. Fails: stage_read(), which may be called again.
  */
@@ -9,7 +9,7 @@
 
 #include "base/clock.h"
 #include "cluster/cluster.h"
-#include "model/plan/assigned_ids.h"
+#include "model/plan/id_aliases.h"
 #include "model/plan/request_id.h"
 #include "model/run/watched.h"
 
@@ -23,6 +23,9 @@ struct stage_context {
 	struct watched *(*copy_watched)(void *arg);
 	void *arg;
 	bool watches_all_topics;
+	/* The run and its directory, for logs. */
+	struct record *record;
+	const char *dir;
 };
 
 /* The last record of a topic that has an id. */
@@ -45,16 +48,22 @@ struct stage_reader {
 	bool *is_marked_failed;
 	/* of a table: a reading has shown that its rows vanish by design */
 	bool is_transient;
+	/* of a table: its server has deleted keys, and does not tell which */
+	bool may_be_deleted;
+	/* of a log: why it may lack lines that were printed; NULL: it has all */
+	const char *log_doubt;
 	/* Records or rows with the same bytes as the one before them with that id. */
 	uint64_t identical_copies;
 	/* of a topic: records with an id for which header_marks_dead_letter() holds */
 	int64_t dead_letters;
 	/* Set by the caller; NULL: none. */
 	const struct assigned_ids *assigned;
+	/* The same. A topic adds to them, and a stage with `has_aliases` looks for them. */
+	struct id_aliases *aliases;
 	/* A table without a name stands for all of its service. Those with an id: database, tab and name. */
 	struct text_list tables;
 
-	/* Only for stage_reader.c. */
+	/* Only for stage_reader.c and stage_log.c. */
 	struct id_series series;
 	struct id_search search;
 	struct topic_scan *topic;
@@ -63,6 +72,9 @@ struct stage_reader {
 	/* of that record, and of the current one */
 	uint64_t *last_digest, digest;
 	struct id_position position;
+	/* Ids that were counted, the last of them, and all that were seen. */
+	uint64_t n_counted, n_seen;
+	uint32_t last_seq;
 	struct strbuf line;
 	bool row_is_failed, is_dead_letter;
 	char *table;
@@ -76,6 +88,10 @@ void stage_reader_release(struct stage_reader *r);
 
 /* Brings the counts up to date. After a failure, a URL or a command has none. */
 int stage_read(struct stage_reader *r, int64_t timeout_ns, struct err *e);
+
+/* For stage_log.c, and from it. */
+void stage_search_text(struct stage_reader *r, const void *bytes, size_t n);
+void stage_read_log(struct stage_reader *r);
 
 /* Why the ids that it lacks are not proven to be lost; NULL: they are. */
 const char *stage_transience(const struct stage_reader *r);

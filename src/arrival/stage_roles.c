@@ -66,7 +66,8 @@ static enum stage_role stage_observed_role(const struct workload_plan *w, size_t
 	bool is_last = stage_is_last(w, stage);
 	size_t passed = 0, held = 0;
 
-	if (own->failure.code || own->reader.is_transient)
+	if (own->failure.code || own->reader.is_transient ||
+	    (own->reader.may_be_deleted && stage_may_be_outbox(w, stage)))
 		return STAGE_UNDECIDED;
 	if (!stage_may_be_outbox(w, stage) || (is_last && !place_count_ids(own)))
 		return place_count_ids(own) ? STAGE_KEEPS : STAGE_UNDECIDED;
@@ -85,6 +86,9 @@ static bool stages_try_roles(struct workload_plan *w, struct places *seen)
 {
 	bool is_settled = true;
 
+	for (size_t i = 0; path_has_aliases(w) && i < w->n_arrives; i++)
+		if (w->arrives[i].kind == STAGE_TOPIC)
+			(void)places_read(&seen[i]);
 	for (size_t i = w->n_arrives; i-- > 0;)
 		(void)places_read(&seen[i]);
 	for (size_t i = 0; i < w->n_arrives; i++) {
@@ -92,7 +96,8 @@ static bool stages_try_roles(struct workload_plan *w, struct places *seen)
 			       seen[i].at[0], seen->requests);
 		is_settled &= w->arrives[i].role || !stage_may_be_outbox(w, i) ||
 			      seen[i].at[0]->failure.code ||
-			      seen[i].at[0]->reader.is_transient;
+			      seen[i].at[0]->reader.is_transient ||
+			      seen[i].at[0]->reader.may_be_deleted;
 	}
 	return is_settled;
 }

@@ -10,7 +10,8 @@
  *
  * A collection of MongoDB and a family of keys of Redis are tables, too. They have no lock that ends with its client, so `hold`
  * prints NO_LOCK_MARK and the addresses of all clients. If rows vanish by design, a word says why: expires, evicts, capped or
- * removes. `rows` prints it after TRANSIENT_MARK, and `writes` as a fourth column.
+ * removes. `rows` prints it after TRANSIENT_MARK, and `writes` as a fourth column. If only some key of the server was
+ * deleted, the word of `rows` is deletes.
  */
 #ifndef ARRIVAL_TABLE_SCRIPT_H
 #define ARRIVAL_TABLE_SCRIPT_H

@@ -22,6 +22,10 @@
 	  "ни один неудавшийся запрос не удалось сравнить в двух местах") \
 	X(ARRIVAL_TABLE, "table {0}", \
 	  "таблица {0}") \
+	X(ARRIVAL_LOG, "the log of {0}", \
+	  "лог {0}") \
+	X(ARRIVAL_LOGGED, "{0}: {1} of {2} accepted {2:id|ids} found", \
+	  "{0}: найдено {1} из {2} принятых") \
 	X(ARRIVAL_SET_ASIDE, "{0} set aside in {1}", \
 	  "отложено в {1}: {0}") \
 	X(ARRIVAL_ON_THEIR_WAY, "{0} {0:id was|ids were} still on the way at the end: in an outbox, or not committed in a topic", \

@@ -42,6 +42,22 @@
 	  "отсутствующие запросы из начала прогона ({0})") \
 	X(COVERED_POISONED, "{0} {0:request|requests} behind the poison record", \
 	  "запросы за неразборчивой записью ({0})") \
+	X(COVERAGE_UP_TO_LOG, "up to the {1:log|logs} of {0}", \
+	  "до {1:лога|логов|логов} {0}") \
+	X(COVERED_RECEIPT, "that {0} receives the records", \
+	  "что {0} получает записи") \
+	X(COVERED_WORK, "whether {0} did its work (its log shows only receipt)", \
+	  "выполнил ли {0} свою работу (лог показывает только получение)") \
+	X(COVERED_UNLOGGED, "{0} {0:request|requests} missing in the log of {1}", \
+	  "запросы, которых нет в логе {1} ({0})") \
+	X(UNCHECKED_UNLOGGED, "its output may be buffered or cut, or its group shared, so a missing line proves no loss", \
+	  "вывод может буферизоваться или обрезаться, а группа быть общей, поэтому отсутствие строки не доказывает потерю") \
+	X(INCLUDE_UNBUFFERED, "print each line at once, as with PYTHONUNBUFFERED=1", \
+	  "выводите каждую строку сразу, например с PYTHONUNBUFFERED=1") \
+	X(INCLUDE_CONTAINS, "name a text that only the reader prints: `--arrives log:SERVICE:TEXT`, or `contains`", \
+	  "укажите текст, который выводит только читатель: `--arrives log:SERVICE:TEXT` или `contains`") \
+	X(TRY_ONLY_LOGGED, "a log shows only receipt; name the place of the results with --arrives", \
+	  "лог показывает только получение; укажите место результатов через --arrives") \
 	X(UNCHECKED_WHOSE, "several read {0}, and it is not known whose results were found", \
 	  "у топика {0} несколько читателей, и неизвестно, чьи результаты найдены") \
 	X(UNCHECKED_BYPASSED, "it is not known whether the ids that were found came through topic {0}", \

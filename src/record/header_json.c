@@ -62,17 +62,13 @@ static const char *const id_form_words[] = {[ID_NONE] = "none",
 					    [ID_UUID] = "uuid",
 					    [ID_NUMBER] = "number",
 					    NULL};
-static const char *const stage_words[] = {[STAGE_TOPIC] = "topic",
-					  [STAGE_URL] = "url",
-					  [STAGE_COMMAND] = "command",
-					  [STAGE_TABLE] = "table",
-					  NULL};
+static const char *const stage_words[] = {
+	[STAGE_TOPIC] = "topic", [STAGE_URL] = "url", [STAGE_COMMAND] = "command",
+	[STAGE_TABLE] = "table", [STAGE_LOG] = "log", NULL};
 /* Earlier versions know no table, and read only `kind`. */
-static const char *const former_stage_words[] = {[STAGE_TOPIC] = "topic",
-						 [STAGE_URL] = "url",
-						 [STAGE_COMMAND] = "command",
-						 [STAGE_TABLE] = "command",
-						 NULL};
+static const char *const former_stage_words[] = {
+	[STAGE_TOPIC] = "topic",   [STAGE_URL] = "url",     [STAGE_COMMAND] = "command",
+	[STAGE_TABLE] = "command", [STAGE_LOG] = "command", NULL};
 static const struct json_member stage_rows[] = {
 	MEMBER_OF("kind", ENUM, struct stage_plan, kind, former_stage_words),
 	ENUM_OPTIONAL("place", struct stage_plan, kind, stage_words),
@@ -89,6 +85,8 @@ static const struct json_member stage_rows[] = {
 	MEMBER_OPTIONAL(UINT32, struct stage_plan, whole_from),
 	MEMBER_OPTIONAL(BOOL, struct stage_plan, has_identical_copies),
 	MEMBER_OPTIONAL(BOOL, struct stage_plan, is_unplaced),
+	MEMBER_OPTIONAL(BOOL, struct stage_plan, has_aliases),
+	TEXT_SHOWN("contains", true, struct stage_plan, contains, secret_as_written),
 	MEMBER_END};
 static const struct json_layout stage_layout = {sizeof(struct stage_plan), stage_rows};
 

@@ -69,6 +69,7 @@ void service_log_add(struct service_log *l, int64_t at_ns, bool is_stderr,
 	struct held_line *slot = &l->held[l->n_held % SERVICE_LOG_LAST_LINES];
 	bool is_early = secret_expects_more();
 
+	stream_keep_line(l->to, at_ns, text);
 	if (is_early && l->early_bytes < l->limit) {
 		*GROW(l->early, l->n_early) = (struct held_line){at_ns, is_stderr,
 								 xstrdup(text)};

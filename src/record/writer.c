@@ -33,8 +33,8 @@ struct stream {
 	struct stream *next; /* const after it was added to the record's list */
 	char *name;          /* path in the run directory */
 	int fd;
-	pthread_mutex_t lock; /* for `fresh` and the two counts */
-	struct strbuf fresh;
+	pthread_mutex_t lock; /* for `fresh`, `kept` and the two counts */
+	struct strbuf fresh, kept;
 	size_t bytes, entries; /* added so far; an entry is a line or a row */
 	pthread_mutex_t io;    /* for `going` and `fd`; locked before `lock` */
 	struct strbuf going;
@@ -42,6 +42,7 @@ struct stream {
 
 struct record {
 	char *dir;
+	bool keeps_logs;
 	/* for all members below; locked after the locks of a stream */
 	pthread_mutex_t lock;
 	struct stream *streams; /* newest first; new ones are added only at the start */
@@ -186,6 +187,7 @@ static void stream_close(struct stream *s)
 	if (close(s->fd) != 0)
 		record_set_failure(s->record, s->name, errno);
 	strbuf_release(&s->fresh);
+	strbuf_release(&s->kept);
 	strbuf_release(&s->going);
 	(void)pthread_mutex_destroy(&s->lock);
 	(void)pthread_mutex_destroy(&s->io);
@@ -360,4 +362,34 @@ void stream_log_line(struct stream *s, int64_t at_ns, bool is_stderr, const char
 	strbuf_addch(&b, '\n');
 	stream_add(s, b.buf, b.len);
 	strbuf_release(&b);
+}
+
+void record_keep_logs(struct record *r)
+{
+	r->keeps_logs = true;
+}
+
+void stream_keep_line(struct stream *s, int64_t at_ns, const char *line)
+{
+	if (!s->record->keeps_logs)
+		return;
+	record_mutex_lock(&s->lock);
+	if (s->kept.len < KEPT_LOG_BYTES)
+		strbuf_addf(&s->kept, "%" PRId64 " %s\n", at_ns, line);
+	record_mutex_unlock(&s->lock);
+}
+
+bool record_copy_kept(struct record *r, const char *name, struct strbuf *out)
+{
+	bool is_whole = true;
+
+	for (struct stream *s = record_newest_stream(r); s; s = s->next) {
+		if (strcmp(s->name, name) != 0)
+			continue;
+		record_mutex_lock(&s->lock);
+		strbuf_add(out, strbuf_text(&s->kept), s->kept.len);
+		is_whole = s->kept.len < KEPT_LOG_BYTES;
+		record_mutex_unlock(&s->lock);
+	}
+	return is_whole;
 }

@@ -29,6 +29,7 @@
 #define RECORD_WRITER_H
 
 #include "base/err.h"
+#include "base/strbuf.h"
 #include "model/cluster/description.h"
 #include "model/run/event.h"
 #include "model/run/header.h"
@@ -66,6 +67,14 @@ void stream_outcome(struct stream *s, const struct perf_outcome *row);
 void stream_copies(struct stream *s, const struct perf_copies *row);
 void stream_order(struct stream *s, const struct perf_order *row);
 void stream_log_line(struct stream *s, int64_t at_ns, bool is_stderr, const char *line);
+
+/* Recorded logs are cut and masked. So for the search for ids, this much of each one also stays in memory. */
+enum { KEPT_LOG_BYTES = 64 << 20 };
+/* Before the first stream of a log is created. */
+void record_keep_logs(struct record *r);
+void stream_keep_line(struct stream *s, int64_t at_ns, const char *line);
+/* Appends the kept lines of a stream, if there is one: nanoseconds, a space, the text. False: later ones had no room. */
+bool record_copy_kept(struct record *r, const char *name, struct strbuf *out);
 
 void record_flush(struct record *r);
 /* True if a write has failed; `e` has the error. Any thread. */

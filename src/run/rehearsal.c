@@ -148,6 +148,14 @@ static void rehearsal_add_unfollowed(struct running_scenario *r, struct strbuf *
 	watched_free(w);
 }
 
+static void rehearsal_add_logged(const struct workload_plan *w, struct strbuf *out)
+{
+	for (size_t i = 0; i < w->n_arrives; i++)
+		if (w->arrives[i].kind == STAGE_LOG)
+			strbuf_addf(out, "; the work behind the log of %s",
+				    w->arrives[i].target);
+}
+
 static void rehearsal_tell_scope(struct running_scenario *r)
 {
 	size_t stages = rehearsal_count_stages(r->plan, NULL);
@@ -161,6 +169,8 @@ static void rehearsal_tell_scope(struct running_scenario *r)
 		strbuf_addstr(
 			&left,
 			"; what becomes of requests and of records that are read (no ids are followed)");
+	for (size_t i = 0; i < r->plan->n_workloads; i++)
+		rehearsal_add_logged(&r->plan->workloads[i], &left);
 	if (r->plan->ignored)
 		strbuf_addf(&left, "; %s (ignored)", r->plan->ignored);
 	for (size_t i = 0; i < r->topology->n_aux_services; i++)

@@ -5,6 +5,7 @@
 #include "arrival/drain.h"
 #include "base/format.h"
 #include "base/mem.h"
+#include "model/plan/path.h"
 #include "model/plan/program.h"
 #include "run/run_ids.h"
 
@@ -25,7 +26,9 @@ struct stage_context running_stage_context(struct running_scenario *r,
 				      cancel,
 				      running_watched,
 				      r,
-				      r->plan->watch.all_topics};
+				      r->plan->watch.all_topics,
+				      r->record,
+				      r->opts->dir};
 }
 
 static void sent_requests_read_assigned(struct sent_requests *s, const struct timeline *t,
@@ -65,6 +68,8 @@ int running_sent_requests(struct running_scenario *r, size_t workload,
 				rows.items[i].sent_ns, rows.items[i].done_ns,
 				rows.items[i].outcome == OUTCOME_ACKED};
 		sent_requests_read_assigned(out, &recorded.timeline, plan);
+		if (plan->finds_path || path_has_aliases(plan))
+			out->aliases = id_aliases_new(out->len);
 		records_release(&rows);
 	}
 	run_close(&recorded);

@@ -13,6 +13,7 @@ struct path_search {
 	struct workload_plan *plan;
 	struct sent_requests sent;
 	struct path_survey survey;
+	struct wanted_logs logs;
 	/* False after a fault: a table that it has emptied looks like an outbox. */
 	bool decides_roles;
 };
@@ -36,6 +37,13 @@ static void path_time_thread(void *arg)
 	struct path_search *s = arg;
 
 	path_survey_time(&s->survey, &s->context, &s->sent);
+}
+
+static void path_logs_thread(void *arg)
+{
+	const struct path_search *s = arg;
+
+	path_survey_add_logs(&s->survey, &s->context, s->plan, &s->sent, &s->logs);
 }
 
 static int path_search_call(struct path_search *s, struct running_scenario *r,
@@ -83,6 +91,21 @@ static void path_search_name_writers(struct path_search *s, struct running_scena
 	ids_release(&services);
 }
 
+static int path_search_logs(struct path_search *s, struct running_scenario *r,
+			    struct err *e)
+{
+	struct live_traffic traffic = running_copy_traffic(r);
+	struct wanted_logs all = path_wanted_logs(s->plan, &traffic, r->view.watched);
+	int rc;
+
+	for (size_t i = 0; i < all.len; i++)
+		if (!plan_ignores(r->plan, all.at[i].origin))
+			s->logs.at[s->logs.len++] = all.at[i];
+	rc = s->logs.len ? path_search_call(s, r, path_logs_thread, e) : 0;
+	live_traffic_release(&traffic);
+	return rc;
+}
+
 static int path_search_find(struct path_search *s, struct running_scenario *r,
 			    struct err *e)
 {
@@ -103,7 +126,7 @@ static int path_search_find(struct path_search *s, struct running_scenario *r,
 		log_warning(
 			CODE_NO_ID_ARRIVED, s->plan->name,
 			"no topic has the ids of all requests; if the server assigns its own, name their member of the response with '--id-from'");
-	return 0;
+	return s->decides_roles ? path_search_logs(s, r, e) : 0;
 }
 
 static bool plan_finds_paths_after(const struct plan *p, int phase)

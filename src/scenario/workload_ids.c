@@ -141,6 +141,27 @@ struct stages_being_read {
 	enum id_form id_form;
 };
 
+static void stage_fill_log(struct build *b, const struct ynode *map,
+			   const struct params *p, struct stage_plan *s)
+{
+	s->contains = xstrdup_or_null(params_text(p, "contains", NULL));
+	if (s->kind == STAGE_LOG ? s->by || s->is_role_given || s->times != 1
+				 : s->contains != NULL)
+		diags_report(
+			b->diags, CODE_KEYS_TOGETHER, map,
+			"only a 'log' has 'contains', and it has no 'by', 'role' or 'times'");
+	else if (s->kind == STAGE_LOG)
+		s->by = xstrdup(s->target);
+}
+
+/* What is listed after a log follows the same stage as that. */
+static int stage_skips_to(const struct stage_plan *all, int64_t before, int64_t after)
+{
+	if (after > 0 && all[after - 1].kind == STAGE_LOG)
+		after -= 1 + all[after - 1].skips;
+	return (int)(before - after);
+}
+
 static void stage_fill(struct build *b, const struct ynode *map, const struct params *p,
 		       const struct stages_being_read *to)
 {
@@ -151,12 +172,15 @@ static void stage_fill(struct build *b, const struct ynode *map, const struct pa
 	s->kind = params_get(p, "topic")   ? STAGE_TOPIC
 		  : params_get(p, "url")   ? STAGE_URL
 		  : params_get(p, "table") ? STAGE_TABLE
+		  : params_get(p, "log")   ? STAGE_LOG
 					   : STAGE_COMMAND;
 	s->target = xstrdup(params_text(p, stage_kind_name(s->kind), ""));
 	s->service = xstrdup_or_null(params_text(p, "in", NULL));
 	s->name = xstrdup_or_null(params_text(p, "name", NULL));
 	s->database = xstrdup_or_null(params_text(p, "database", NULL));
 	s->times = (int)params_num(p, "times", 1);
+	s->has_aliases = params_num(p, "aliases", 0) != 0;
+	stage_fill_log(b, map, p, s);
 	stage_check_target(b, ynode_get(map, stage_kind_name(s->kind)), s, to->id_form);
 	if (s->name)
 		(void)scenario_check_name(b, ynode_get(map, "name"), s->name,
@@ -170,7 +194,7 @@ static void stage_fill(struct build *b, const struct ynode *map, const struct pa
 			b->diags, CODE_WRONG_VALUE, ynode_get(map, "after"),
 			"'after' must be the number of an earlier stage, or 0 for the request");
 	else
-		s->skips = (int)(before - after);
+		s->skips = stage_skips_to(*to->at, before, after);
 	if (s->service && s->kind != STAGE_COMMAND && s->kind != STAGE_TABLE)
 		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "in"),
 			     "'in' says where a 'command' runs; this stage has '%s'",
@@ -187,7 +211,7 @@ static void stage_read_item(struct build *b, const struct ynode *map,
 		diags_report(b->diags, CODE_WRONG_SHAPE, map,
 			     "%s must be a mapping, such as 'topic: orders'", what);
 	else if (read_fields(b, map, stage_fields, stage_bounds, what, &p) &&
-		 read_one_of(b, map, map, "topic|url|command|table", what))
+		 read_one_of(b, map, map, "topic|url|command|table|log", what))
 		stage_fill(b, map, &p, to);
 	params_release(&p);
 }
@@ -203,7 +227,8 @@ static void stages_read(struct build *b, const struct ynode *list,
 static void request_read_dead_letters(struct build *b, const struct ynode *list,
 				      struct workload_plan *w)
 {
-	static const char *const of_path[] = {"after", "times", "role", "by", "group"};
+	static const char *const of_path[] = {"after", "times", "role",   "by",
+					      "group", "log",   "aliases"};
 
 	w->names_dead_letters = list != NULL;
 	stages_read(b, list,
@@ -236,6 +261,20 @@ static void request_read_drain(struct build *b, const struct ynode *map,
 			params_text(p, "drain_quiet", ""));
 }
 
+static void request_check_aliases(struct build *b, const struct ynode *list,
+				  const struct workload_plan *w)
+{
+	for (size_t i = 0; i < w->n_arrives; i++) {
+		const struct stage_plan *s = &w->arrives[i];
+
+		if (s->has_aliases && (stage_source(w, i) == FROM_REQUEST ||
+				       (s->kind != STAGE_TABLE && s->kind != STAGE_LOG)))
+			diags_report(
+				b->diags, CODE_KEYS_TOGETHER, list,
+				"'aliases' is for a 'table' or 'log' that follows a 'topic'");
+	}
+}
+
 static void request_read_stages(struct build *b, const struct ynode *map,
 				const struct params *p, struct workload_plan *w)
 {
@@ -254,6 +293,7 @@ static void request_read_stages(struct build *b, const struct ynode *map,
 	stages_read(b, list,
 		    &(struct stages_being_read){"a stage of 'arrives'", &w->arrives,
 						&w->n_arrives, w->id_form});
+	request_check_aliases(b, list, w);
 	request_read_dead_letters(b, ynode_get(map, "dead_letters"), w);
 	request_read_drain(b, map, p, w);
 }

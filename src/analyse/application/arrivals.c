@@ -38,6 +38,7 @@ static struct message stage_default_name(const struct stage_plan *s)
 	switch (s->kind) {
 	case STAGE_TOPIC: return MESSAGE(ARRIVAL_TOPIC, message_text(s->target));
 	case STAGE_TABLE: return MESSAGE(ARRIVAL_TABLE, message_text(s->target));
+	case STAGE_LOG: return MESSAGE(ARRIVAL_LOG, message_text(s->target));
 	case STAGE_URL:
 		return MESSAGE(ARRIVAL_URL,
 			       message_text(http_target_parse(s->target, &to) ? "URL"
@@ -175,6 +176,7 @@ static bool stage_was_emptied(const struct id_lookup *t, size_t stage)
 	const struct findings *f = t->f;
 
 	if (t->plan->arrives[stage].kind == STAGE_TOPIC ||
+	    t->plan->arrives[stage].kind == STAGE_LOG ||
 	    plan_start_phase(&f->run->header.plan) < 0 || stage_store_has_died(t, stage))
 		return false;
 	for (size_t i = 0; i < f->n_actions; i++)

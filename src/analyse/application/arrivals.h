@@ -18,6 +18,8 @@ struct arrival_stage_finding {
 	uint64_t lost, lost_copies;
 	/* The part of `lost` that has gone with all that the stage had before the first fault. */
 	uint64_t wiped;
+	/* of a log: accepted ids that it lacks, but whose lines may be lost */
+	uint64_t unlogged;
 	/* occurrences beyond `times`, of all ids */
 	uint64_t duplicated;
 	/* the fewest occurrences of an id that is there; 0: none is */
@@ -50,6 +52,8 @@ struct arrival_finding {
 	uint64_t redelivered;
 	/* Of the unverified ones: those sent before their reader had started, and those behind a poison record. */
 	uint64_t before_start, behind_poison;
+	/* Those that a log lacks which may have lost lines. */
+	uint64_t unlogged;
 	/* And those that a group has not committed. */
 	uint64_t on_their_way;
 	/* Of the found ones: those in topics of dead letters instead of a stage. */

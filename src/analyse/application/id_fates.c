@@ -1,6 +1,7 @@
 /* id_fates.c - what became of the id of one request. */
 #include "analyse/application/id_lookup.h"
 
+#include "analyse/application/application.h"
 #include "analyse/application/poisoned.h"
 #include "analyse/capture/captured_clients.h"
 
@@ -140,9 +141,38 @@ bool request_was_wiped(const struct id_lookup *t, const struct scheduled_record 
 {
 	const struct stage_plan *s = &t->plan->arrives[stage];
 
-	return s->role == STAGE_KEEPS && s->kind != STAGE_TOPIC && t->f->n_actions &&
+	return s->role == STAGE_KEEPS && s->kind != STAGE_TOPIC && s->kind != STAGE_LOG &&
+	       t->f->n_actions &&
 	       t->first_sent_ns[stage] >
 		       ns_max(r->sent_ns, t->f->actions[0].requested_ns);
+}
+
+/* Has another service or program been in a group of this one? */
+static bool origin_shares_group(const struct capture_findings *all, const char *origin)
+{
+	for (size_t i = 0; all && i < all->n_clients; i++)
+		for (size_t k = 0; k < all->n_clients; k++) {
+			const struct captured_client *own = &all->clients[i],
+						     *other = &all->clients[k];
+
+			if (own->n_groups && client_origin(own) && client_origin(other) &&
+			    strcmp(client_origin(own), origin) == 0 &&
+			    strcmp(client_origin(other), origin) != 0 &&
+			    captured_is_member(other, own->groups[0].name))
+				return true;
+		}
+	return false;
+}
+
+/* A kill empties a buffer, and Docker may rotate a log while it is not followed. Without a later id, the log may have ended. */
+static bool log_may_lack_line(const struct id_lookup *t, const struct scheduled_record *r,
+			      size_t stage)
+{
+	return t->plan->arrives[stage].kind == STAGE_LOG &&
+	       ((t->events[stage] && t->events[stage]->text) ||
+		findings_have_action(t->f, ACTION_KILLS_DAEMON) ||
+		origin_shares_group(t->f->capture, t->plan->arrives[stage].target) ||
+		ns_max(r->sent_ns, r->done_ns) > t->last_sent_ns[stage]);
 }
 
 /* Of an id that a stage lacks. A relay may die with a reader. */
@@ -152,6 +182,8 @@ static enum id_fate lookup_missing(const struct id_lookup *t,
 	enum id_fate as_letter = lookup_dead_letter(t, r->seq, stage);
 	enum id_fate gone = lookup_excuse(t, r, stage) ? FATE_EXCUSED : FATE_LOST;
 
+	if (log_may_lack_line(t, r, stage))
+		gone = FATE_UNLOGGED;
 	if (as_letter != FATE_LOST)
 		return as_letter;
 	if (t->unread_beside)
@@ -204,6 +236,7 @@ static enum id_fate lookup_fate(struct id_lookup *t, const struct scheduled_reco
 		}
 		if (fate == FATE_LOST)
 			lookup_count_loss(t, r, i);
+		t->out->stages[i].unlogged += fate == FATE_UNLOGGED;
 		if (fate > worst) {
 			worst = fate;
 			*out_stage = i;
@@ -224,6 +257,7 @@ static void lookup_accepted(struct id_lookup *t, const struct scheduled_record *
 		a->stages[i].found += lookup_excess(t, i, r->seq) >= 0;
 	a->tally.found += fate <= FATE_SET_ASIDE;
 	a->tally.unverified += fate > FATE_SET_ASIDE && fate < FATE_LOST;
+	a->unlogged += fate == FATE_UNLOGGED;
 	a->before_start += fate == FATE_BEFORE_START;
 	a->behind_poison += fate == FATE_BEHIND_POISON;
 	t->has_unclear_letters |= fate == FATE_MAYBE_SET_ASIDE;
@@ -255,7 +289,7 @@ static void lookup_dual_write(struct id_lookup *t, const struct scheduled_record
 		bool is_first = stage_source(t->plan, i) == FROM_REQUEST;
 
 		/* If a reader writes it, what it lacks is no dual write. */
-		if (!a->stages[i].is_observed ||
+		if (!a->stages[i].is_observed || t->plan->arrives[i].kind == STAGE_LOG ||
 		    (t->plan->arrives[i].is_unplaced && !t->counts[r->seq][i]))
 			continue;
 		n += is_first;

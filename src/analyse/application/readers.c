@@ -83,6 +83,27 @@ static bool stage_may_bypass_kafka(const struct workload_plan *w, size_t stage)
 		!s->group && (!s->by || w->finds_path));
 }
 
+/* It may have printed the ids when it sent them. */
+static bool log_may_bypass_kafka(const struct findings *f,
+				 const struct application_reader *r,
+				 const struct workload_plan *w, size_t stage)
+{
+	const struct stage_plan *s = &w->arrives[stage];
+
+	if (s->kind != STAGE_LOG || s->contains)
+		return false;
+	for (size_t i = 0; i < r->topics->len; i++)
+		if (reader_count_writers(f, r, r->topics->items[i]).own &&
+		    (!path_first_topic(w) ||
+		     plan_follows_ids_in(&f->run->header.plan, r->topics->items[i])))
+			return true;
+	for (int i = stage_source(w, stage); i != FROM_REQUEST;
+	     i = stage_source(w, (size_t)i))
+		if (reader_count_writers(f, r, w->arrives[i].target).own)
+			return true;
+	return path_passes_before(w, stage_parent(w, stage), s->target);
+}
+
 /* A path without a topic may end with the results of a reader of any topic. */
 static bool reader_may_feed(const struct findings *f, const struct application_reader *r,
 			    const struct workload_plan *w, size_t stage)
@@ -112,7 +133,7 @@ static bool stage_may_have_failed(const struct findings *f, const struct stage_p
 
 	if (n && (s->kind == STAGE_TABLE || n->is_store))
 		return service_was_made_to_fail(f, n->id);
-	return s->kind != STAGE_TOPIC;
+	return s->kind != STAGE_TOPIC && s->kind != STAGE_LOG;
 }
 
 /* Is a stage of these ids known to have what `r` makes of the topic? Unknown: it may have another reader's results. */
@@ -123,6 +144,7 @@ static enum truth reader_follow(const struct findings *f,
 {
 	const struct workload_plan *w = &f->run->header.plan.workloads[ids->workload];
 	enum truth has = TRUTH_NO;
+	const char *log = NULL;
 
 	for (size_t i = 0; i < w->n_arrives; i++) {
 		int source = stage_source(w, i);
@@ -132,16 +154,22 @@ static enum truth reader_follow(const struct findings *f,
 		    (source != FROM_REQUEST &&
 		     strcmp(w->arrives[source].target, topic) != 0))
 			continue;
-		if (stage_may_bypass_kafka(w, i)) {
+		if (stage_may_bypass_kafka(w, i) || log_may_bypass_kafka(f, r, w, i)) {
 			r->may_be_bypassed = true;
 			continue;
 		}
 		for (size_t k = 0; k < all->len; k++)
 			n += reader_may_feed(f, &all->at[k], w, i);
+		if (n == 1 && w->arrives[i].kind == STAGE_LOG) {
+			log = w->arrives[i].target;
+			continue;
+		}
 		r->has_store |= n == 1 && stage_may_have_failed(f, &w->arrives[i]);
 		has = n == 1 || has == TRUTH_YES ? TRUTH_YES : TRUTH_UNKNOWN;
 	}
-	return has;
+	if (log && has != TRUTH_YES)
+		r->only_log = log;
+	return log ? TRUTH_YES : has;
 }
 
 static void reader_judge(const struct findings *f, const struct application_readers *all,

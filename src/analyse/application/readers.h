@@ -20,6 +20,8 @@ struct application_reader {
 	bool has_work;
 	/* A stage that has its results may be in a database that was made to fail. */
 	bool has_store;
+	/* For some topic only this log shows it: that it has received the records. NULL: there is no such topic. */
+	const char *only_log;
 	/* The first such topic for which no stage has its results; NULL: there is none. */
 	const char *unfollowed;
 	/* A stage behind that topic may have its results, or those of another reader. */

@@ -95,6 +95,7 @@ void coverage_release(struct findings *f)
 		message_release(&c->items[i].how);
 	}
 	text_list_release(&c->last_topics);
+	text_list_release(&c->last_logs);
 	free(c->items);
 	free(c);
 	f->coverage = NULL;
@@ -171,8 +172,16 @@ struct message coverage_unchecked(const struct findings *f, size_t most)
 
 struct message coverage_boundary(const struct findings *f)
 {
-	if (!f->coverage || !f->coverage->last_topics.len)
-		return MESSAGE_NONE;
-	return MESSAGE(COVERAGE_UP_TO, message_of_names(&f->coverage->last_topics),
-		       message_number(f->coverage->last_topics.len));
+	const struct coverage *c = f->coverage;
+	struct message m = MESSAGE_NONE;
+
+	if (c && c->last_topics.len)
+		m = MESSAGE(COVERAGE_UP_TO, message_of_names(&c->last_topics),
+			    message_number(c->last_topics.len));
+	if (c && c->last_logs.len)
+		message_append(&m, ", ",
+			       MESSAGE(COVERAGE_UP_TO_LOG,
+				       message_of_names(&c->last_logs),
+				       message_number(c->last_logs.len)));
+	return m;
 }

@@ -44,6 +44,8 @@ struct coverage {
 	size_t len;
 	/* The topics up to which ids were followed, and no further for all readers. */
 	struct text_list last_topics;
+	/* The same for logs. */
+	struct text_list last_logs;
 };
 
 /* The last step of findings_make(). */

@@ -22,19 +22,47 @@ static void coverage_end_at(struct coverage *c, const char *topic)
 		text_list_add(&c->last_topics, topic);
 }
 
+static void cover_log(const char *log, struct coverage *c)
+{
+	if (text_list_has(&c->last_logs, log))
+		return;
+	text_list_add(&c->last_logs, log);
+	coverage_add(c, COVERED_APPLICATION, log,
+		     MESSAGE(COVERED_WORK, message_text(log)))
+		->state = COVERAGE_NOT_SEEN;
+}
+
+/* Is the log of its service or program a stage in which all lines count? */
+static bool reader_has_whole_log(const struct plan *p, const struct application_reader *r)
+{
+	for (size_t i = 0; r->seen && i < p->n_workloads; i++)
+		for (size_t k = 0; k < p->workloads[i].n_arrives; k++) {
+			const struct stage_plan *s = &p->workloads[i].arrives[k];
+
+			if (s->kind == STAGE_LOG && !s->contains &&
+			    stage_may_be_of(s, r->seen))
+				return true;
+		}
+	return false;
+}
+
 static void cover_reader(const struct findings *f, const struct application_reader *r,
 			 struct coverage *c)
 {
 	struct message who = r->group ? MESSAGE(COVERED_GROUP, message_text(r->group))
 				      : message_copy(&r->seen->name);
-	struct coverage_item *x = coverage_add(c, COVERED_GROUP,
-					       r->group ? r->group : r->seen->name.en,
-					       MESSAGE(COVERED_READER, who));
+	struct coverage_item *x = coverage_add(
+		c, COVERED_GROUP, r->group ? r->group : r->seen->name.en,
+		r->only_log && !r->unfollowed ? MESSAGE(COVERED_RECEIPT, who)
+					      : MESSAGE(COVERED_READER, who));
 	bool has_ids = r->unfollowed &&
 		       plan_follows_ids_in(&f->run->header.plan, r->unfollowed);
 
-	if (!r->unfollowed)
+	if (!r->unfollowed) {
+		if (r->only_log)
+			cover_log(r->only_log, c);
 		return;
+	}
 	if (r->is_confused)
 		coverage_leave_out(x,
 				   MESSAGE(UNCHECKED_WHOSE, message_text(r->unfollowed)),
@@ -42,7 +70,9 @@ static void cover_reader(const struct findings *f, const struct application_read
 	else if (r->may_be_bypassed)
 		coverage_leave_out(
 			x, MESSAGE(UNCHECKED_BYPASSED, message_text(r->unfollowed)),
-			MESSAGE_PLAIN(INCLUDE_ORDER));
+			reader_has_whole_log(&f->run->header.plan, r)
+				? MESSAGE_PLAIN(INCLUDE_CONTAINS)
+				: MESSAGE_PLAIN(INCLUDE_ORDER));
 	else if (has_ids)
 		coverage_leave_out(x, MESSAGE_PLAIN(UNCHECKED_NO_RESULTS),
 				   coverage_how_to_add(f, NULL));
@@ -71,7 +101,8 @@ void cover_readers(const struct findings *f, struct coverage *c)
 				c, COVERED_GROUP, w->name,
 				MESSAGE(COVERED_RECEIVED, message_text(w->name)));
 		for (size_t k = 0; k < w->n_arrives; k++)
-			if (w->arrives[k].kind == STAGE_TOPIC && stage_is_last(w, k))
+			if (w->arrives[k].kind == STAGE_TOPIC && stage_is_last(w, k) &&
+			    !stage_has_log(w, k))
 				coverage_end_at(c, w->arrives[k].target);
 	}
 }
@@ -170,6 +201,15 @@ static void cover_stages(const struct findings *f, const struct arrival_finding 
 
 		if (!ids->stages[i].is_observed && !ids->stages[i].is_emptied)
 			coverage_leave_out(x, message_copy(&ids->doubt), MESSAGE_NONE);
+		if (ids->stages[i].unlogged)
+			coverage_leave_out(
+				coverage_add(
+					c, COVERED_STORE, s->target,
+					MESSAGE(COVERED_UNLOGGED,
+						message_number(ids->stages[i].unlogged),
+						message_text(s->target))),
+				MESSAGE_PLAIN(UNCHECKED_UNLOGGED),
+				MESSAGE_PLAIN(INCLUDE_UNBUFFERED));
 	}
 }
 

@@ -96,6 +96,28 @@ static bool text_is_port_and_path(const char *text)
 	return digits && (!text[digits] || text[digits] == '/');
 }
 
+/* "log:cat /ids" is a command in a service of that name. */
+static bool place_is_log(const char *place)
+{
+	const char *end = str_starts(place, "log:")
+				  ? strpbrk(place + strlen("log:"), " /:")
+				  : place;
+
+	return !end || (end != place && *end == ':');
+}
+
+/* SERVICE or SERVICE:TEXT */
+static void check_add_log(const char *place, struct strbuf *out)
+{
+	size_t n = strcspn(place, ":");
+	char *service = xstrndup(place, n);
+
+	check_add_value(out, "      - log: ", service, "\n");
+	if (place[n] && place[n + 1])
+		check_add_value(out, "        contains: ", place + n + 1, "\n");
+	free(service);
+}
+
 static int check_add_stage(const char *place, struct strbuf *out, struct err *e)
 {
 	const char *colon = strchr(place, ':');
@@ -104,12 +126,14 @@ static int check_add_stage(const char *place, struct strbuf *out, struct err *e)
 	if (!colon || colon == place || !colon[1])
 		return err_set(
 			e, CODE_OPTION_VALUE,
-			"option '--arrives' must be topic:NAME, a URL, command:TEXT or SERVICE:TEXT, not '%.100s'",
+			"option '--arrives' must be topic:NAME, log:SERVICE, a URL, command:TEXT or SERVICE:TEXT, not '%.100s'",
 			place);
 	if (str_starts(place, "http://") || str_starts(place, "https://")) {
 		check_add_value(out, "      - url: ", place, "\n");
 	} else if (str_starts(place, "topic:")) {
 		check_add_value(out, "      - topic: ", colon + 1, "\n");
+	} else if (place_is_log(place)) {
+		check_add_log(colon + 1, out);
 	} else if (text_is_port_and_path(colon + 1)) {
 		return err_set(
 			e, CODE_OPTION_VALUE,
@@ -205,7 +229,11 @@ static void check_add_found(const struct workload_plan *w, struct strbuf *out)
 			strbuf_addf(out, "        after: %d\n", stage_parent(w, i) + 1);
 		if (s->times > 1)
 			strbuf_addf(out, "        times: %d\n", s->times);
-		if (s->by)
+		if (s->contains)
+			check_add_value(out, "        contains: ", s->contains, "\n");
+		if (s->has_aliases)
+			strbuf_addstr(out, "        aliases: true\n");
+		if (s->by && s->kind != STAGE_LOG)
 			check_add_value(out, "        by: ", s->by, "\n");
 		if (s->role == STAGE_PASSES_ON)
 			strbuf_addstr(
@@ -235,6 +263,14 @@ static int check_add_stages(const struct check_request *r, struct strbuf *out,
 	return 0;
 }
 
+static bool check_names_only_logs(const struct check_request *r)
+{
+	for (size_t i = 0; i < r->arrives.len; i++)
+		if (!place_is_log(r->arrives.items[i]))
+			return false;
+	return true;
+}
+
 static int check_add_path(const struct check_request *r, struct strbuf *out,
 			  struct err *e)
 {
@@ -249,10 +285,9 @@ static int check_add_path(const struct check_request *r, struct strbuf *out,
 	}
 	if (check_finds_path(r))
 		strbuf_addstr(out, "    find_path: true\n");
-	if (r->arrives.len)
-		return check_add_stages(r, out, e);
-	check_add_list(out, "    databases", &r->searched, 0);
-	return 0;
+	if (!r->arrives.len || (check_finds_path(r) && check_names_only_logs(r)))
+		check_add_list(out, "    databases", &r->searched, 0);
+	return r->arrives.len ? check_add_stages(r, out, e) : 0;
 }
 
 static void check_add_sender(const char *command, struct strbuf *out)
@@ -421,7 +456,8 @@ int check_text_write(const struct check_request *r, struct strbuf *out, struct e
 		"  - lost: 0\n"
 		"  - duplicated: 0     # remove it if the readers of your records skip repetitions\n");
 	if ((r->url || r->send) && !r->id_from &&
-	    (r->arrives.len ? r->arrives.len > 1 : check_has_id(r) && r->databases.len))
+	    (check_names_only_logs(r) ? check_has_id(r) && r->databases.len
+				      : r->arrives.len > 1))
 		strbuf_addstr(
 			out,
 			"  - dual_writes: 0   # a request that fails is everywhere or nowhere\n");

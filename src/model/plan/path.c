@@ -1,5 +1,6 @@
 #include "model/plan/path.h"
 
+#include "base/http_target.h"
 #include "base/mem.h"
 #include "base/utf8.h"
 #include "model/plan/action.h"
@@ -24,9 +25,36 @@ int stage_source(const struct workload_plan *w, size_t stage)
 bool stage_is_last(const struct workload_plan *w, size_t stage)
 {
 	for (size_t i = stage + 1; i < w->n_arrives; i++)
-		if (stage_parent(w, i) == (int)stage)
+		if (stage_parent(w, i) == (int)stage && w->arrives[i].kind != STAGE_LOG)
 			return false;
 	return true;
+}
+
+bool stage_has_log(const struct workload_plan *w, size_t stage)
+{
+	for (size_t i = stage + 1; i < w->n_arrives; i++)
+		if (stage_parent(w, i) == (int)stage && w->arrives[i].kind == STAGE_LOG)
+			return true;
+	return false;
+}
+
+bool path_passes_before(const struct workload_plan *w, int stage, const char *origin)
+{
+	struct http_target to = {{0}, 0};
+
+	for (int i = stage; i != FROM_REQUEST; i = stage_parent(w, (size_t)i))
+		if (w->arrives[i].by && strcmp(w->arrives[i].by, origin) == 0)
+			return true;
+	return w->ask == OPERATION_HTTP && w->target &&
+	       !http_target_parse(w->target, &to) && strcmp(to.host, origin) == 0;
+}
+
+bool path_has_aliases(const struct workload_plan *w)
+{
+	for (size_t i = 0; i < w->n_arrives; i++)
+		if (w->arrives[i].has_aliases)
+			return true;
+	return false;
 }
 
 bool stage_may_be_outbox(const struct workload_plan *w, size_t stage)
@@ -73,6 +101,18 @@ bool plan_follows_ids_in(const struct plan *p, const char *topic)
 	return false;
 }
 
+bool plan_searches_logs(const struct plan *p)
+{
+	bool does = false;
+
+	for (size_t i = 0; i < p->n_workloads; i++) {
+		does |= p->workloads[i].finds_path;
+		for (size_t k = 0; k < p->workloads[i].n_arrives; k++)
+			does |= p->workloads[i].arrives[k].kind == STAGE_LOG;
+	}
+	return does;
+}
+
 bool plan_has_table_in(const struct plan *p, const char *service)
 {
 	bool has = false;
@@ -94,7 +134,8 @@ const char *stage_kind_name(enum stage_kind kind)
 	static const char *const names[] = {[STAGE_TOPIC] = "topic",
 					    [STAGE_URL] = "url",
 					    [STAGE_COMMAND] = "command",
-					    [STAGE_TABLE] = "table"};
+					    [STAGE_TABLE] = "table",
+					    [STAGE_LOG] = "log"};
 
 	return names[kind];
 }
@@ -103,7 +144,7 @@ const char *stage_kind_name(enum stage_kind kind)
 static void path_add_place(struct strbuf *out, const struct stage_plan *s)
 {
 	strbuf_addstr(out, stage_kind_name(s->kind));
-	if (s->kind != STAGE_TOPIC && s->kind != STAGE_TABLE)
+	if (s->kind == STAGE_URL || s->kind == STAGE_COMMAND)
 		return;
 	strbuf_addch(out, ' ');
 	utf8_add_escaped(out, s->target, PLACE_CHARS);
@@ -132,7 +173,16 @@ static void path_add_role(struct strbuf *out, const struct stage_plan *s)
 {
 	if (s->times > 1)
 		strbuf_addf(out, " ×%d", s->times);
-	if (s->role == STAGE_PASSES_ON)
+	if (s->has_aliases)
+		strbuf_addstr(out, " by key or header");
+	if (s->contains) {
+		strbuf_addstr(out, ", lines with '");
+		utf8_add_escaped(out, s->contains, PLACE_CHARS);
+		strbuf_addch(out, '\'');
+	}
+	if (s->kind == STAGE_LOG)
+		strbuf_addstr(out, " (shows receipt only)");
+	else if (s->role == STAGE_PASSES_ON)
 		strbuf_addstr(out, " (passes on)");
 	else if (s->role == STAGE_KEEPS && s->kind != STAGE_TOPIC)
 		strbuf_addstr(out,
@@ -154,8 +204,9 @@ char *path_text(const struct workload_plan *w)
 		if (from && s->skips)
 			path_add_place(&out, from);
 		strbuf_addstr(&out, from ? " → " : "");
-		if (s->by && (!from || from->kind == STAGE_TOPIC || !from->by ||
-			      strcmp(from->by, s->by) != 0))
+		if (s->by && s->kind != STAGE_LOG &&
+		    (!from || from->kind == STAGE_TOPIC || !from->by ||
+		     strcmp(from->by, s->by) != 0))
 			strbuf_addf(&out, "%s → ", s->by);
 		path_add_place(&out, s);
 		path_add_role(&out, s);
@@ -177,6 +228,7 @@ struct stage_plan stage_plan_copy(const struct stage_plan *s)
 	copy.database = xstrdup_or_null(s->database);
 	copy.by = xstrdup_or_null(s->by);
 	copy.group = xstrdup_or_null(s->group);
+	copy.contains = xstrdup_or_null(s->contains);
 	copy.name = xstrdup_or_null(s->name);
 	return copy;
 }
@@ -188,6 +240,7 @@ void stage_plan_release(struct stage_plan *s)
 	free(s->database);
 	free(s->by);
 	free(s->group);
+	free(s->contains);
 	free(s->name);
 }
 

@@ -5,6 +5,7 @@
  *
  * Invariants, on which analyse/application/id_fates.c relies:
  * - A stage has one parent, with a lower index. One pass in the order of the indexes meets each parent first.
+ * - No stage follows a log.
  * - An id stops at most once on a branch. The stages behind that hop have not lost it.
  * - An id is lost at a stage only if the application has drained, and that stage and all before it could be read. Else its
  *   fate is unknown.
@@ -22,7 +23,12 @@ enum { FROM_REQUEST = -1 };
 int stage_parent(const struct workload_plan *w, size_t stage);
 /* The nearest topic before it; FROM_REQUEST: there is none, so that no reader is involved. */
 int stage_source(const struct workload_plan *w, size_t stage);
+/* A log behind it does not count, because it cannot show that duplicates are removed. */
 bool stage_is_last(const struct workload_plan *w, size_t stage);
+bool stage_has_log(const struct workload_plan *w, size_t stage);
+/* Is this service or program known to have the ids before they are at that stage? */
+bool path_passes_before(const struct workload_plan *w, int stage, const char *origin);
+bool path_has_aliases(const struct workload_plan *w);
 /* A table that another stage follows, or that is written beside the first topic. */
 bool stage_may_be_outbox(const struct workload_plan *w, size_t stage);
 
@@ -32,6 +38,7 @@ const char *path_first_topic(const struct workload_plan *w);
 /* Does a stage have the results of a reader? Without a topic, a URL or a command may. */
 bool path_has_reader(const struct workload_plan *w);
 bool plan_follows_ids_in(const struct plan *p, const char *topic);
+bool plan_searches_logs(const struct plan *p);
 /* Is a table of this service, or with NULL of any, a stage, or searched for one? */
 bool plan_has_table_in(const struct plan *p, const char *service);
 

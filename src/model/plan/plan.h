@@ -101,7 +101,7 @@ struct config_warning {
 /* What the ids of requests look like (request_id.h). */
 enum id_form { ID_NONE, ID_TEXT, ID_UUID, ID_NUMBER };
 
-enum stage_kind { STAGE_TOPIC, STAGE_URL, STAGE_COMMAND, STAGE_TABLE };
+enum stage_kind { STAGE_TOPIC, STAGE_URL, STAGE_COMMAND, STAGE_TABLE, STAGE_LOG };
 enum { STAGES_MAX = 8 };
 
 /* Decided before the first fault. A stage that passes ids on, as an outbox does, cannot be seen to lose one. */
@@ -110,7 +110,7 @@ enum stage_role { STAGE_UNDECIDED, STAGE_KEEPS, STAGE_PASSES_ON };
 /* A place at which the ids of a workload's requests must arrive (request_id.h). */
 struct stage_plan {
 	enum stage_kind kind;
-	/* the topic, the URL, the command or the table */
+	/* the topic, the URL, the command, the table, or whose log it is */
 	char *target;
 	/* that has the table, or in whose container the command runs; NULL: on this machine */
 	char *service;
@@ -120,6 +120,10 @@ struct stage_plan {
 	char *by;
 	/* the consumer group whose results it has; NULL: the scenario does not say */
 	char *group;
+	/* of a log: only lines with this text count; NULL: all */
+	char *contains;
+	/* Ids also count under their aliases (id_aliases.h). */
+	bool has_aliases;
 	enum stage_role role;
 	/* Before the first fault it lacked earlier requests than this one, as behind a reader that begins at the end.
 	 * UINT32_MAX: no id was seen there. */

@@ -13,7 +13,7 @@ struct json_arrival_stage {
 #define STAGE(member) VALUE_AT(struct json_arrival_stage, member)
 static const struct json_row arrival_stage_rows[] = {
 	{"name", STAGE(name), "as in the reports"},
-	{"kind", STAGE(kind), "topic, table, url or command"},
+	{"kind", STAGE(kind), "topic, table, log, url or command"},
 	{"role", STAGE(role),
 	 "keeps or passes-on, as decided before the first fault; or undecided"},
 	{"topic", VALUE_OR_NULL(struct json_arrival_stage, topic), NULL},
@@ -123,6 +123,7 @@ static const struct json_row arrival_rows[] = {
 	 "occurrences beyond `times` at the last stage"},
 	{"redelivered", ARRIVAL(redelivered),
 	 "the part of `duplicated` that `delivery: at-least-once` allows"},
+	{"unlogged", ARRIVAL(unlogged), "unverified: missing in a buffered or cut log"},
 	{"before_start", ARRIVAL(before_start),
 	 "the part of `unverified` that was sent before its reader had started"},
 	{"behind_poison", ARRIVAL(behind_poison),

@@ -141,7 +141,12 @@ static void story_add_stages(struct sentences *all, const struct workload_plan *
 			     const struct arrival_finding *a)
 {
 	for (size_t i = 0; i < w->n_arrives; i++)
-		if (a->stages[i].is_observed)
+		if (a->stages[i].is_observed && w->arrives[i].kind == STAGE_LOG)
+			sentences_add(all, SENTENCE_DETAIL,
+				      MESSAGE(ARRIVAL_LOGGED, arrival_stage_name(w, i),
+					      message_number(a->stages[i].found),
+					      message_number(a->tally.acked)));
+		else if (a->stages[i].is_observed)
 			sentences_add(all, SENTENCE_DETAIL,
 				      MESSAGE(ARRIVAL_STAGE, arrival_stage_name(w, i),
 					      message_number(a->stages[i].found),

@@ -28,7 +28,7 @@ static void setup(void)
 	plan->drain_timeout_ns = 40 * NS_PER_S;
 	atomic_store(&cancel, false);
 	context = (struct stage_context){
-		NULL, &bench.topology, &bench.clock, &cancel, NULL, NULL, false};
+		.topology = &bench.topology, .clock = &bench.clock, .cancel = &cancel};
 	reader = (struct stage_reader){0};
 	failure = (struct err){0};
 	result = (struct event){0};

@@ -59,7 +59,7 @@ static void assert_path(const char *want)
 }
 
 static const struct {
-	struct seen_place places[4];
+	struct seen_place places[5];
 	const char *path;
 } paths[] = {
 	/* equal timestamps */
@@ -73,6 +73,18 @@ static const struct {
 	{{TOPIC(1, "X", "Y"), TOPIC(2, NULL, "")}, "X → topic a → topic b"},
 	{{TOPIC(1, NULL, ""), TOPIC(2, NULL, ""), TOPIC(3, NULL, "")},
 	 "topic a → topic b → topic c"},
+	/* request and reply */
+	{{TOPIC(1, "X", "Y"),
+	  TOPIC(2, "Y", "Z"),
+	  TOPIC(3, "Z", "Y"),
+	  {0, "Z", "", 6, false, false}},
+	 "X → topic a → Y → topic b → Z → topic c; topic b → Z → table d"},
+	{{TOPIC(1, "X", "Y"), TOPIC(2, "Y", "X"), {0, "Y", "", 2, true, false}},
+	 "X → topic a → Y → topic b; topic a → Y → table c"},
+	{{TOPIC(1, "X", "Y"), TOPIC(2, "Y", "X"), TABLE(2, true, false)},
+	 "X → topic a → Y → topic b; table c"},
+	/* a reader that is also called before the topic */
+	{{TOPIC(1, "X", "Y"), {0, "Y", "", 1, true, false}}, "Y → table b → X → topic a"},
 	/* tables */
 	{{TABLE(0, false, false)}, "table a"},
 	{{TOPIC(1, "X", "YZ"), TABLE(0, false, false)}, "X → topic a → table b"},
@@ -91,6 +103,43 @@ START_TEST(a_place_follows_the_latest_one_that_can_feed_it)
 	for (const struct seen_place *p = paths[_i].places; p->readers; p++)
 		survey_add(p);
 	assert_path(paths[_i].path);
+}
+END_TEST
+
+START_TEST(a_table_with_aliases_follows_only_a_topic_that_has_them)
+{
+	survey_add(&(struct seen_place)TOPIC(1, "X", "Y"));
+	survey_add(&(struct seen_place){0, "Y", "", _i == 1, _i == 1, false});
+	survey.at[1].plan.has_aliases = true;
+	survey.at[1].unrelated_topics = _i == 2;
+	assert_path(_i ? "X → topic a" : "X → topic a → Y → table b by key or header");
+}
+END_TEST
+
+START_TEST(a_log_is_wanted_for_the_only_member_of_a_group_without_a_stage)
+{
+	char x[] = "X", y[] = "Y", a[] = "a", g[] = "g";
+	char *topics[] = {a}, *groups[] = {g};
+	struct live_client clients[] = {
+		{.service = y, .groups = {.items = groups, .len = 1}},
+		{.service = x,
+		 .topics_written = {.items = topics, .len = 1},
+		 .fetched_ns = NEVER}};
+	struct live_traffic t = {.clients = clients, .n_clients = 2};
+	struct wanted_logs logs;
+
+	(void)arrival_stage(STAGE_TOPIC, "a");
+	arrival_watch("a", 1);
+	(void)arrival_group("a", 0);
+	if (_i == 1)
+		clients[1].service = y;
+	if (_i == 2)
+		clients[1].groups = clients[0].groups;
+	if (_i == 3)
+		arrival_stage(STAGE_TABLE, "b")->by = xstrdup(y);
+	logs = path_wanted_logs(arrival.plan, &t, arrival.watched);
+	ck_assert_uint_eq(logs.len, _i < 2);
+	ck_assert(logs.at[0].is_also_writer == (_i == 1));
 }
 END_TEST
 
@@ -145,6 +194,10 @@ static Suite *path_order_parents_suite(void)
 			    ARRAY_LEN(paths));
 	tcase_add_test(tc, given_stages_keep_their_writers_and_their_order);
 	tcase_add_test(tc, a_topic_has_its_first_writer_and_each_reader_once);
+	tcase_add_loop_test(tc, a_table_with_aliases_follows_only_a_topic_that_has_them,
+			    0, 3);
+	tcase_add_loop_test(
+		tc, a_log_is_wanted_for_the_only_member_of_a_group_without_a_stage, 0, 4);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -177,6 +177,21 @@ START_TEST(copies_are_usual_only_if_more_than_a_tenth_of_undisturbed_requests_ha
 }
 END_TEST
 
+START_TEST(a_log_loses_an_id_only_if_it_is_whole_and_goes_on)
+{
+	path("kt", "-a");
+	is.stages[1].kind = STAGE_LOG;
+	FATE("21", "found, duplicated at a");
+	FATE("10", "unverified");
+	lookup.last_sent_ns[1] = S(21);
+	FATE("10", "lost at b");
+	is.side.text = side;
+	lookup.events[1] = &is.side;
+	FATE("10", "unverified");
+	FATE("00", "lost at a");
+}
+END_TEST
+
 START_TEST(an_undisturbed_request_was_accepted_well_before_the_first_fault)
 {
 	path("k", "-");
@@ -522,6 +537,7 @@ static Suite *id_fates_rules_suite(void)
 		       at_least_once_allows_copies_of_idempotent_writers_in_a_last_topic);
 	tcase_add_test(tc, only_requests_before_any_success_and_fault_came_too_early);
 	tcase_add_test(tc, what_a_table_of_unknown_order_lacks_is_no_dual_write);
+	tcase_add_test(tc, a_log_loses_an_id_only_if_it_is_whole_and_goes_on);
 	suite_add_tcase(s, tc);
 	return s;
 }
