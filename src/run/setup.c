@@ -10,6 +10,7 @@
 #include "base/strbuf.h"
 #include "compose/redact.h"
 #include "fault/heal.h"
+#include "model/plan/path.h"
 #include "model/plan/survival.h"
 #include "model/run/coordinator.h"
 #include "run/run_capture.h"
@@ -82,6 +83,8 @@ static int open_record(struct running_scenario *r, struct err *e)
 	r->record = record_create(r->opts->dir, e);
 	if (!r->record)
 		return -1;
+	if (plan_searches_logs(r->plan))
+		record_keep_logs(r->record);
 	r->events = record_stream(r->record, "events.jsonl", e);
 	if (!r->events)
 		return -1;

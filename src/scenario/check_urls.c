@@ -54,7 +54,8 @@ static bool stage_check_writer(const struct ynode *map, const char *by,
 	for (size_t i = 0; !is_known && i < plan->n_programs; i++)
 		is_known = strcmp(plan->programs[i].name, by) == 0;
 	if (!is_known)
-		url_report_service(ynode_get(map, "by"), by, false, t, d);
+		url_report_service(ynode_get(map, ynode_get(map, "log") ? "log" : "by"),
+				   by, false, t, d);
 	return is_known;
 }
 

@@ -266,6 +266,8 @@ static enum msg_id client_trial_of_results(const struct client_trial *t, bool ne
 
 		if (!r->has_work || !reader_has_client(r, t->c->seen))
 			continue;
+		if (r->only_log)
+			return MSG_TRY_ONLY_LOGGED;
 		if (r->unfollowed || (needs_store && !r->has_store))
 			return r->unfollowed ? MSG_TRY_MORE_IDS : MSG_TRY_NO_STORE;
 		why = TRIED;

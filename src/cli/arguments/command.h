@@ -53,7 +53,7 @@
 	X(BODY, "body", 0, "TEXT",                                                                            \
 	  "content to send, or @FILE; {id} becomes a unique id")                                              \
 	X(ARRIVES, "arrives", 0, "PLACE",                                                                     \
-	  "where ids must arrive: topic:NAME, a URL, command:TEXT or SERVICE:TEXT")                           \
+	  "where ids must arrive: topic:NAME, log:SERVICE, a URL, command:TEXT or SERVICE:TEXT")              \
 	X(PROGRAM, "program", 0, "COMMAND",                                                                   \
 	  "run this program or script of yours on this machine")                                              \
 	X(CREATE_TOPIC, "create-topic", 0, "NAMES",                                                           \
