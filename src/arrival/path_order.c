@@ -67,6 +67,16 @@ static bool topic_is_earlier(const struct surveyed_place *a,
 	return !a->readers.len != !b->readers.len ? a->readers.len > 0 : a < b;
 }
 
+static bool writer_reads_earlier_topic(const struct path_survey *s,
+				       const struct surveyed_place *p)
+{
+	for (size_t i = 0; i < s->len; i++)
+		if (text_list_has(&s->at[i].readers, p->plan.by) &&
+		    topic_is_earlier(&s->at[i], p))
+			return true;
+	return false;
+}
+
 /* May the ids have come from this topic? A reader without a group is known only by being another service than its writer. */
 static bool topic_may_feed(const struct path_survey *s, size_t topic,
 			   const struct surveyed_place *p)
@@ -82,7 +92,8 @@ static bool topic_may_feed(const struct path_survey *s, size_t topic,
 		return false;
 	return !p->plan.by || !t->plan.by ||
 	       (t->readers.len ? text_list_has(&t->readers, p->plan.by)
-			       : strcmp(t->plan.by, p->plan.by) != 0);
+			       : strcmp(t->plan.by, p->plan.by) != 0 &&
+					 !writer_reads_earlier_topic(s, p));
 }
 
 /* FROM_REQUEST: there is none. */

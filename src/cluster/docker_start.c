@@ -50,6 +50,15 @@ static void put_networks(struct container_spec *spec, const struct label_set *l,
 	}
 }
 
+/* Otherwise Python's lines come late, and a kill loses them. */
+static void put_unbuffered_output(struct container_spec *spec, const struct service *s)
+{
+	for (size_t i = 0; i < s->n_env; i++)
+		if (strcmp(s->env[i].key, "PYTHONUNBUFFERED") == 0)
+			return;
+	text_list_add(&spec->env, "PYTHONUNBUFFERED=1");
+}
+
 void service_spec_init(struct container_spec *out, const struct label_set *l,
 		       const struct service *s, const char *use, const char *image_id,
 		       bool is_node)
@@ -64,6 +73,8 @@ void service_spec_init(struct container_spec *out, const struct label_set *l,
 	for (size_t i = 0; i < s->n_env; i++)
 		text_list_take(&out->env,
 			       xasprintf("%s=%s", s->env[i].key, s->env[i].value));
+	if (!is_node)
+		put_unbuffered_output(out, s);
 	put_networks(out, l, s);
 	if (service_is_on_host(s)) { /* there it listens itself */
 		out->ports = NULL;

@@ -96,14 +96,10 @@ static bool text_is_port_and_path(const char *text)
 	return digits && (!text[digits] || text[digits] == '/');
 }
 
-/* "log:cat /ids" is a command in a service of that name. */
-static bool place_is_log(const char *place)
+/* With a service of that name, "log:" begins a command in it. */
+static bool place_is_log(const struct check_request *r, const char *place)
 {
-	const char *end = str_starts(place, "log:")
-				  ? strpbrk(place + strlen("log:"), " /:")
-				  : place;
-
-	return !end || (end != place && *end == ':');
+	return str_starts(place, "log:") && !text_list_has(&r->services, "log");
 }
 
 /* SERVICE or SERVICE:TEXT */
@@ -118,7 +114,8 @@ static void check_add_log(const char *place, struct strbuf *out)
 	free(service);
 }
 
-static int check_add_stage(const char *place, struct strbuf *out, struct err *e)
+static int check_add_stage(const struct check_request *r, const char *place,
+			   struct strbuf *out, struct err *e)
 {
 	const char *colon = strchr(place, ':');
 	char *service;
@@ -132,7 +129,7 @@ static int check_add_stage(const char *place, struct strbuf *out, struct err *e)
 		check_add_value(out, "      - url: ", place, "\n");
 	} else if (str_starts(place, "topic:")) {
 		check_add_value(out, "      - topic: ", colon + 1, "\n");
-	} else if (place_is_log(place)) {
+	} else if (place_is_log(r, place)) {
 		check_add_log(colon + 1, out);
 	} else if (text_is_port_and_path(colon + 1)) {
 		return err_set(
@@ -258,7 +255,7 @@ static int check_add_stages(const struct check_request *r, struct strbuf *out,
 			  strcmp(first + strlen("topic:"), r->topic) == 0))
 		check_add_value(out, "      - topic: ", r->topic, "\n");
 	for (size_t i = 0; i < r->arrives.len; i++)
-		if (check_add_stage(r->arrives.items[i], out, e) < 0)
+		if (check_add_stage(r, r->arrives.items[i], out, e) < 0)
 			return -1;
 	return 0;
 }
@@ -266,7 +263,7 @@ static int check_add_stages(const struct check_request *r, struct strbuf *out,
 static bool check_names_only_logs(const struct check_request *r)
 {
 	for (size_t i = 0; i < r->arrives.len; i++)
-		if (!place_is_log(r->arrives.items[i]))
+		if (!place_is_log(r, r->arrives.items[i]))
 			return false;
 	return true;
 }

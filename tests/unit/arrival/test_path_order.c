@@ -13,7 +13,9 @@ static void add_topic(struct path_survey *s, const char *name, uint64_t ms,
 							 .target = xstrdup(name),
 							 .by = xstrdup(writer)},
 						.sum_ms = ms};
-	text_list_add(&s->at[s->len++].readers, reader);
+	if (reader)
+		text_list_add(&s->at[s->len].readers, reader);
+	s->len++;
 }
 
 static void add_table(struct path_survey *s, const char *name, struct surveyed_place p)
@@ -87,11 +89,31 @@ START_TEST(without_a_lock_a_table_is_placed_only_if_one_way_leads_there)
 }
 END_TEST
 
+START_TEST(the_topics_of_two_readers_are_branches)
+{
+	struct workload_plan w = {0};
+	struct path_survey s = {0};
+
+	add_topic(&s, "orders", 10, "api", "billing");
+	text_list_add(&s.at[0].readers, "mailer");
+	add_topic(&s, "bills", 20, "billing", NULL);
+	add_topic(&s, "mails", 30, "mailer", NULL);
+	path_survey_arrange(&s, &w);
+	ck_assert_uint_eq(w.n_arrives, 3);
+	ck_assert_int_eq(stage_parent(&w, 2), 0);
+	for (size_t i = 0; i < w.n_arrives; i++)
+		stage_plan_release(&w.arrives[i]);
+	free(w.arrives);
+	path_survey_release(&s);
+}
+END_TEST
+
 static Suite *path_order_suite(void)
 {
 	Suite *s = suite_create("arrival/path_order");
 	TCase *tc = tcase_create("core");
 
+	tcase_add_test(tc, the_topics_of_two_readers_are_branches);
 	tcase_add_test(tc, each_place_follows_what_it_waits_for);
 	tcase_add_loop_test(tc,
 			    without_a_lock_a_table_is_placed_only_if_one_way_leads_there,

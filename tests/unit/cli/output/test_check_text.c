@@ -1,6 +1,7 @@
 /* The scenario of `kchaos check` is valid, keeps the user's texts, and shows when it was edited. */
 #include "cli/output/check_text.h"
 #include "cli/output/written_scenario.h"
+#include "model/plan/action.h"
 #include "scenario/scenario.h"
 #include "unit.h"
 #include "yaml/diag.h"
@@ -232,12 +233,49 @@ START_TEST(any_edit_breaks_the_seal)
 }
 END_TEST
 
+static const struct {
+	const char *skipped;
+	/* -1: there is no deployment */
+	int64_t second_instance;
+} deployments[] = {
+	{"poison", 1}, {"second-instance", 0}, {"deployment", -1}, {"restart", -1}};
+
+START_TEST(a_deployment_can_be_left_out)
+{
+	int64_t second_instance = -1;
+	const struct plan *p;
+
+	request.url = "http://api/{id}";
+	text_list_add(&request.skipped, deployments[_i].skipped);
+	p = written_plan();
+	for (size_t i = 0; i < p->n_phases; i++)
+		if (strcmp(p->phases[i].name, "deployment") == 0)
+			second_instance = action_num(p->phases[i].actions,
+						     "second_instance");
+	ck_assert_int_eq(second_instance, deployments[_i].second_instance);
+	text_list_release(&request.skipped);
+}
+END_TEST
+
+START_TEST(a_service_called_log_keeps_its_commands)
+{
+	request.url = "http://api/{id}";
+	text_list_add(&request.services, _i ? "log" : "worker");
+	text_list_add(&request.arrives, "log:worker");
+	ck_assert_int_eq(written_plan()->workloads->arrives->kind,
+			 _i ? STAGE_COMMAND : STAGE_LOG);
+	text_list_release(&request.services);
+}
+END_TEST
+
 static Suite *check_text_suite(void)
 {
 	Suite *s = suite_create("cli/output/check_text");
 	TCase *t = tcase_create("scenario");
 
 	tcase_add_checked_fixture(t, begin, end);
+	tcase_add_loop_test(t, a_deployment_can_be_left_out, 0, ARRAY_LEN(deployments));
+	tcase_add_loop_test(t, a_service_called_log_keeps_its_commands, 0, 2);
 	tcase_add_test(t, a_setup_runs_in_the_service_that_it_names);
 	tcase_add_loop_test(t, a_sender_without_a_placeholder_reads_its_ids, 0, 2);
 	tcase_add_test(t, a_jar_names_its_program);
