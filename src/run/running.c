@@ -156,8 +156,14 @@ void running_cluster_starting(struct running_scenario *r)
 static void running_log_action(struct running_scenario *r, const struct event *ev)
 {
 	char *line = action_line(r->plan, r->topology, ev);
+	bool is_detail = ev->step == STEP_UNDONE ||
+			 (ev->step == STEP_REQUESTED &&
+			  action_traits(ev->name) & ACTION_WAITS);
 
-	if (line)
+	/* The many phases of `check` would bury the path and the warnings. */
+	if (line && is_detail && plan_start_phase(r->plan) >= 0)
+		log_info("run", "%s", line);
+	else if (line)
 		running_stage_at(r, ev->at_ns, line);
 	free(line);
 }
