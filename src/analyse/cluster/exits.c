@@ -8,6 +8,8 @@
 #include "model/plan/program.h"
 #include "record/merged_logs.h"
 
+#include <signal.h>
+
 /* Docker's events and log lines can be this much later than what they are about. */
 #define REPORTED_WITHIN_NS NS_PER_S
 /* Older errors in the log of a node are not taken for the cause of its end. */
@@ -186,6 +188,28 @@ static char *exit_find_cause(const struct exit_finding *x,
 	return cause;
 }
 
+/* Of a service or program that has ended by itself; .NET does so by a signal. */
+static void exit_quote_error(struct exit_finding *x, const struct node_log_line *lines,
+			     size_t len)
+{
+	struct strbuf text = STRBUF_INIT;
+	char *error;
+
+	if ((!x->program && !is_aux_service(x->node)) || x->from_outside ||
+	    x->exit_code == EXIT_BY_SIGNAL + SIGKILL ||
+	    x->exit_code == EXIT_BY_SIGNAL + SIGTERM)
+		return;
+	for (size_t i = len > LINES_SEARCHED ? len - LINES_SEARCHED : 0; i < len; i++)
+		if (lines[i].at_ns >= lines[len - 1].at_ns - CAUSE_WITHIN_NS)
+			strbuf_addf(&text, "%s\n", lines[i].text);
+	error = log_last_error(strbuf_text(&text), LINE_CHARS);
+	if (error) {
+		x->last_message = x->cause;
+		x->cause = error;
+	}
+	strbuf_release(&text);
+}
+
 /* Takes the lines from *next on that were written until the exit. */
 static void exit_take_lines(struct exit_finding *x, const struct container_log *log,
 			    size_t *next, int64_t from_ns)
@@ -202,6 +226,7 @@ static void exit_take_lines(struct exit_finding *x, const struct container_log *
 	if (*next == from)
 		return;
 	x->cause = exit_find_cause(x, log->lines + from, *next - from);
+	exit_quote_error(x, log->lines + from, *next - from);
 	for (size_t i = *next - from > LINES_KEPT ? *next - LINES_KEPT : from; i < *next;
 	     i++)
 		*GROW(x->log.items, x->log.len) = log_line_shown(log->lines[i].text,
@@ -313,6 +338,7 @@ void release_exits(struct findings *f)
 {
 	for (size_t i = 0; i < f->n_exits; i++) {
 		free(f->exits[i].cause);
+		free(f->exits[i].last_message);
 		text_list_release(&f->exits[i].log);
 	}
 	free(f->exits);

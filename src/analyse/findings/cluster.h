@@ -126,8 +126,10 @@ struct exit_finding {
 	bool from_outside;
 	/* When it was started again, by whomever; NEVER: it stayed down. */
 	int64_t started_ns;
-	/* The line of its log that most likely has the cause; NULL: the record has no line. */
+	/* What in its log most likely has the cause; NULL: the record has no line. */
 	char *cause;
+	/* Its last message, if `cause` quotes an error, which may be an earlier one; else NULL. */
+	char *last_message;
 	/* The last lines of its log. */
 	struct text_list log;
 };

@@ -18,6 +18,10 @@ void log_cause(const char *log, char *out, size_t cap);
  * It ends at the next line break. */
 const char *log_last_message(const char *log);
 
+/* log_crash.c: the last error of any program, followed by the root of its chain. It has about `max_chars`,
+ * and is harmless on a terminal. NULL: the log has no error. Caller frees. */
+char *log_last_error(const char *log, size_t max_chars);
+
 /* One of its last messages that says that Kafka, a topic or another server was not there; NULL: none does. */
 const char *log_missing_server(const char *log);
 

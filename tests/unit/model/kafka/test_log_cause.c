@@ -1,6 +1,7 @@
 /* Which line of a log tells why a program ended. */
 #include "model/kafka/log_cause.h"
 
+#include "base/mem.h"
 #include "base/str.h"
 #include "unit.h"
 
@@ -23,6 +24,67 @@ START_TEST(the_last_message_is_the_error_and_not_its_trace)
 }
 END_TEST
 
+static const struct {
+	const char *log, *quote;
+} crashes[] = {
+	{"{\"level\":\"ERROR\",\"message\":\"Crash: Error: no\",\"stack\":\"Error: no\\n    at a\"}\n{\"level\":\"INFO\",\"message\":\"Stopped\"}\n",
+	 "Crash: Error: no"},
+	{"{\"level\":50,\"err\":{\"message\":\"a: b\",\"stack\":\"Error: a\\n    at x\\ncaused by: Error: b\\n    at y\"},\"msg\":\"gave up\"}\n{\"level\":30,\"msg\":\"ERROR count\"}\n",
+	 "gave up; caused by: Error: b"},
+	{"{\"level\":\"fatal\",\"msg\":\"read\",\"error\":\"dial \\\"db\\\": refused\"}\n",
+	 "read; caused by: dial \"db\": refused"},
+	{"{\"message\":\"failed\",\"level\":\"ERROR\",\"stack_trace\":\"a.Boom: x\\n\\tat A\\nCaused by: b.Bad: y\\n\\tat B\"}\n",
+	 "failed; caused by: b.Bad: y"},
+	{"ts=1 level=error msg=\"cannot commit\" err=EOF\nts=2 level=info msg=closed\n",
+	 "cannot commit; caused by: EOF"},
+	{"1 ERROR failed\n\na.Boom: x\n\tat A\nCaused by: b.Mid\nCaused by: c.Root: z\n\tSuppressed: d\n\tCaused by: e\n2 WARN closing\n",
+	 "a.Boom: x; caused by: c.Root: z"},
+	{"Traceback (most recent call last):\n  File \"a.py\"\nOSError: 1\n\nDuring handling of the above exception, another exception occurred:\n\nTraceback (most recent call last):\n  File \"a.py\"\nKeyError: 2\n\nThe above exception was the direct cause of the following exception:\n\nTraceback (most recent call last):\n  File \"a.py\"\ndb.Down: 3\n[SQL: x]\nINFO:app:closed\n",
+	 "db.Down: 3; caused by: OSError: 1"},
+	{"Traceback (most recent call last):\n  File \"a.py\"\nOSError: handled\nTraceback (most recent call last):\n  File \"a.py\"\nKeyError: 2\nShutting down...\n",
+	 "KeyError: 2"},
+	{"panic: nil map\n\ngoroutine 1 [running]:\nmain.main()\n\t/a.go:1\nexit status 2\n",
+	 "panic: nil map"},
+	{"1\tFATAL\tno topic\nmain.main\n\t/a.go:1\n", "1 FATAL no topic"},
+	{"1 ERROR old\n2026/01/31 invalid character\nexit status 1\n",
+	 "2026/01/31 invalid character"},
+	{"Unhandled exception. A.BException: x\r\n ---> C.DException: y\r\n   at E\r\n",
+	 "Unhandled exception. A.BException: x; caused by: C.DException: y"},
+	{"fail: Host[9]\n      Service failed\n      A.BException: x\n         at E\ninfo: Host[0]\n      Stopping\n",
+	 "Service failed; caused by: A.BException: x"},
+	{"fail: Host[9]\n      Service failed\n      A.BException: x\ncrit: Host[10]\n      Stops\n      A.BException: x\n       ---> C: y\n",
+	 "Stops; caused by: C: y"},
+	{"[Nest] 1 \033[31mERROR\033[39m [Server] lost\a\n[Nest] 1 LOG [App] closed\n",
+	 "[Nest] 1 ERROR [Server] lost\\x07"},
+	{"TypeError: fetch failed\n    at a {\n  [cause]: Error: refused\n}\n\nNode.js v20\nnpm ERR! code 1\n",
+	 "TypeError: fetch failed; caused by: Error: refused"},
+	{"a banner\n1 INFO no ERROR so far\n", NULL},
+	{"", NULL},
+};
+
+START_TEST(a_crash_quotes_its_last_error_and_the_root)
+{
+	char *quote = log_last_error(crashes[_i].log, 300);
+
+	ck_assert_pstr_eq(quote, crashes[_i].quote);
+	free(quote);
+}
+END_TEST
+
+START_TEST(a_log_may_be_cut_anywhere)
+{
+	for (size_t n = 0; crashes[_i].log[n]; n++) {
+		char *start = xstrndup(crashes[_i].log, n);
+		char *quote = log_last_error(start, 40);
+
+		ck_assert(!quote || strlen(quote) <= 60);
+		free(log_last_error(crashes[_i].log + n, 40));
+		free(quote);
+		free(start);
+	}
+}
+END_TEST
+
 static Suite *log_cause_suite(void)
 {
 	Suite *s = suite_create("model/kafka/log_cause");
@@ -30,6 +92,9 @@ static Suite *log_cause_suite(void)
 
 	tcase_add_loop_test(tc, the_last_message_is_the_error_and_not_its_trace, 0,
 			    (int)ARRAY_LEN(ends));
+	tcase_add_loop_test(tc, a_crash_quotes_its_last_error_and_the_root, 0,
+			    (int)ARRAY_LEN(crashes));
+	tcase_add_loop_test(tc, a_log_may_be_cut_anywhere, 0, (int)ARRAY_LEN(crashes));
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -1,0 +1,235 @@
+/* log_crash.c - the last error in the log of a program, and the root of its chain. */
+#include "model/kafka/log_cause.h"
+
+#include "base/lists.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "base/utf8.h"
+#include "model/kafka/log_format.h"
+
+/* Without colours and empty lines. */
+static struct text_list crash_lines(const char *log)
+{
+	struct text_list lines = {0};
+	struct strbuf line = STRBUF_INIT;
+
+	for (const char *p = log; *p;) {
+		size_t colour = colour_escape_length(p);
+
+		if (!colour && *p != '\r' && *p != '\n')
+			strbuf_addch(&line, *p);
+		p += colour ? colour : 1;
+		if (line.len && (!*p || *p == '\n'))
+			*GROW(lines.items, lines.len) = strbuf_detach(&line);
+	}
+	return lines;
+}
+
+static const char *crash_unindented(const char *line)
+{
+	return line + strspn(line, " \t");
+}
+
+/* The cause that it names, as Java, pino, .NET and Node.js do; NULL: none. Java indents those of suppressed exceptions. */
+static const char *crash_line_cause(const char *line)
+{
+	static const char *const signs[] = {"Caused by: ", "caused by: ", "---> ",
+					    "[cause]: ", "cause: "};
+
+	for (size_t i = 0; i < ARRAY_LEN(signs); i++) {
+		const char *text = i ? crash_unindented(line) : line;
+
+		if (str_starts(text, signs[i]) &&
+		    !str_starts(text + strlen(signs[i]), "undefined"))
+			return text + strlen(signs[i]);
+	}
+	return NULL;
+}
+
+/* What a runtime, a launcher or a database driver adds to an error. */
+static bool crash_line_is_trailer(const char *line)
+{
+	static const char *const starts[] = {" ",
+					     "\t",
+					     "}",
+					     "Node.js v",
+					     "npm ",
+					     "error Command failed",
+					     "exit status ",
+					     "Aborted",
+					     "DETAIL:",
+					     "HINT:",
+					     "[SQL:",
+					     "[parameters:",
+					     "(Background on",
+					     "--- End of"};
+
+	for (size_t i = 0; i < ARRAY_LEN(starts); i++)
+		if (str_starts(line, starts[i]))
+			return true;
+	return crash_line_cause(line) ||
+	       strstr(line, "Application startup failed. Exiting.");
+}
+
+static bool crash_line_is_farewell(const char *line)
+{
+	static const char *const words[] = {"shutting down", "shutdown complete",
+					    "exiting", "stopped", "bye"};
+
+	for (size_t i = 0; i < ARRAY_LEN(words); i++)
+		if (str_mentions(line, words[i]) &&
+		    strlen(line) <= strlen(words[i]) + strlen("..."))
+			return true;
+	return false;
+}
+
+/* The line before `i` that is no trailer; l->len: none. */
+static size_t crash_message_before(const struct text_list *l, size_t i)
+{
+	while (i-- > 0)
+		if (!crash_line_is_trailer(l->items[i]))
+			return i;
+	return l->len;
+}
+
+static bool crash_ends_traceback(const struct text_list *l, size_t i)
+{
+	size_t before = crash_message_before(l, i);
+
+	return before < l->len && str_starts(l->items[before], "Traceback");
+}
+
+static bool crash_line_is_error(const struct text_list *l, size_t i)
+{
+	enum line_level level = log_line_level(l->items[i]);
+
+	if (log_line_is_exception(l->items[i]) || crash_ends_traceback(l, i))
+		return true;
+	if (level != LINE_HAS_NO_LEVEL)
+		return level == LINE_IS_ERROR;
+	return i + 1 < l->len && str_starts(crash_unindented(l->items[i + 1]), "at ");
+}
+
+/* A last message without a level counts, as that of Go's log.Fatal(). l->len: none. */
+static size_t crash_find_error(const struct text_list *l)
+{
+	bool is_last = true;
+
+	for (size_t i = l->len; i-- > 0;)
+		if (str_starts(l->items[i], "panic: ") ||
+		    str_starts(l->items[i], "fatal error: "))
+			return i;
+	for (size_t i = l->len; (i = crash_message_before(l, i)) < l->len;) {
+		bool is_go_frame = i + 1 < l->len && strstr(l->items[i + 1], ".go:") &&
+				   l->items[i + 1][0] == '\t';
+
+		if (crash_line_is_error(l, i))
+			return i;
+		if (is_go_frame || crash_line_is_farewell(l->items[i]))
+			continue;
+		if (is_last && log_line_level(l->items[i]) == LINE_HAS_NO_LEVEL)
+			return i;
+		is_last = false;
+	}
+	return l->len;
+}
+
+/* Python prints the root first. */
+static size_t crash_python_root(const struct text_list *l, size_t i)
+{
+	while (crash_ends_traceback(l, i)) {
+		size_t link = crash_message_before(l, crash_message_before(l, i));
+
+		if (link == l->len || crash_message_before(l, link) == l->len ||
+		    (!str_starts(l->items[link], "During handling of the above") &&
+		     !str_starts(l->items[link], "The above exception was")))
+			break;
+		i = crash_message_before(l, link);
+	}
+	return i;
+}
+
+/* Of the error in line `i`; itself if it has no chain. */
+static const char *crash_root(const struct text_list *l, size_t i)
+{
+	const char *root = l->items[crash_python_root(l, i)];
+
+	for (size_t k = i + 1; k < l->len && crash_line_is_trailer(l->items[k]); k++) {
+		const char *text = crash_unindented(l->items[k]);
+		const char *cause = crash_line_cause(l->items[k]);
+
+		if (cause)
+			root = cause;
+		else if (root == l->items[i] && log_line_is_exception(text))
+			root = text;
+	}
+	return root;
+}
+
+/* The root tells more, so it gets more of the room. */
+static char *crash_quote(const char *error, const char *root, size_t max_chars)
+{
+	bool has_root = root != error && *root &&
+			(!strstr(error, root) || strlen(error) > max_chars);
+	struct strbuf out = STRBUF_INIT;
+
+	utf8_add_escaped(&out, error, has_root ? max_chars / 3 : max_chars);
+	if (has_root) {
+		strbuf_addstr(&out, "; caused by: ");
+		utf8_add_escaped(&out, root, max_chars * 2 / 3);
+	}
+	return strbuf_detach(&out);
+}
+
+/* Of JSON or logfmt; NULL: it has no message. */
+static char *crash_quote_fields(const char *line, size_t max_chars)
+{
+	static const char *const messages[] = {"msg", "message", "Message", "@m",
+					       "@mt", "event",   NULL};
+	static const char *const errors[] = {"stack_trace", "error.stack_trace",
+					     "exception",   "Exception",
+					     "@x",          "exc_info",
+					     "error",       "err",
+					     "stack",       NULL};
+	char *message = log_line_field(line, messages),
+	     *trace = log_line_field(line, errors), *quote = NULL;
+	struct text_list l = crash_lines(trace ? trace : "");
+	size_t i = crash_find_error(&l);
+
+	if (message) {
+		message[strcspn(message, "\r\n")] = '\0';
+		quote = crash_quote(message, i < l.len ? crash_root(&l, i) : "",
+				    max_chars);
+	}
+	text_list_release(&l);
+	free(message);
+	free(trace);
+	return quote;
+}
+
+static char *crash_quote_text(const struct text_list *l, size_t i, size_t max_chars)
+{
+	const char *root = crash_root(l, i);
+	char *error = l->items[i];
+
+	/* .NET's console has the message below its category. */
+	if ((str_starts(error, "fail: ") || str_starts(error, "crit: ")) &&
+	    i + 1 < l->len && l->items[i + 1][0] == ' ')
+		return crash_quote(crash_unindented(l->items[i + 1]),
+				   root == error ? "" : root, max_chars);
+	for (char *tab = error; (tab = strchr(tab, '\t'));)
+		*tab = ' ';
+	return crash_quote(error, root, max_chars);
+}
+
+char *log_last_error(const char *log, size_t max_chars)
+{
+	struct text_list l = crash_lines(log);
+	size_t i = crash_find_error(&l);
+	char *quote = i < l.len ? crash_quote_fields(l.items[i], max_chars) : NULL;
+
+	if (i < l.len && !quote)
+		quote = crash_quote_text(&l, i, max_chars);
+	text_list_release(&l);
+	return quote;
+}
