@@ -19,10 +19,10 @@ static struct message message_when(const struct findings *f, int64_t at_ns)
 /* Not in a stack trace, which passes through the client whatever has failed. Go's has no indentation. */
 static bool exit_mentions_kafka(const struct exit_finding *x)
 {
-	bool does = str_mentions(x->cause, "kafka") || str_mentions(x->cause, "broker");
+	const char *last = x->last_message ? x->last_message : x->cause;
+	bool does = str_mentions(last, "kafka") || str_mentions(last, "broker");
 
-	for (size_t i = 0;
-	     i < x->log.len && !(x->cause && str_starts(x->cause, "panic: ")); i++)
+	for (size_t i = 0; i < x->log.len && !(last && str_starts(last, "panic: ")); i++)
 		does |= x->log.items[i][0] != ' ' &&
 			str_mentions(x->log.items[i], "kafka");
 	return does;
