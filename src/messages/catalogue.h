@@ -33,6 +33,7 @@
 #include "messages/findings.h"
 #include "messages/health.h"
 #include "messages/history.h"
+#include "messages/logs.h"
 #include "messages/page.h"
 #include "messages/peculiarities.h"
 #include "messages/programs.h"
@@ -59,6 +60,7 @@
 	CHANGE_PHRASES(X)      \
 	CAUSE_PHRASES(X)       \
 	EXIT_PHRASES(X)        \
+	LOG_PHRASES(X)         \
 	PROGRAM_PHRASES(X)     \
 	APPLICATION_PHRASES(X) \
 	ACCEPTED_PHRASES(X)    \

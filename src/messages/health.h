@@ -36,8 +36,8 @@
 	  "{0} в течение {1}") \
 	X(HEALTH_TO_END, "{0} for {1}, until the end", \
 	  "{0} в течение {1}, до самого конца") \
-	X(HEALTH_FROM, "{0} (from {1})", \
-	  "{0} (с отметки {1})") \
+	X(HEALTH_FROM, "{0} (from {1}, {2})", \
+	  "{0} (с отметки {1}, {2})") \
 	X(HEALTH_AT_START, "at the start: {0}", \
 	  "в начале: {0}") \
 	X(HEALTH_FRAGILE, "cannot survive a restart: {0}", \

@@ -1,9 +1,10 @@
 /*
  * log_patterns.c - explains lines of the nodes' logs in plain words, and counts them by phase.
  *
- * The texts are those of Kafka 3.3 to 4.4. Lines that are not in the table are ignored, because most lines of
- * a log do not report a problem. These rows only explain: no number and no verdict depends on them.
+ * The texts are those of Kafka 3.3 to 4.4. log_warnings.c has the warnings that are not in the table.
+ * These rows only explain: no number and no verdict depends on them.
  */
+#include "analyse/cluster/log_warnings.h"
 #include "analyse/cluster/peculiarities.h"
 #include "analyse/cluster/steps.h"
 #include "base/mem.h"
@@ -159,6 +160,11 @@ static const struct log_pattern *log_pattern_match(const char *line)
 		if (strstr(line, log_patterns[i].needle))
 			return &log_patterns[i];
 	return NULL;
+}
+
+bool log_line_is_explained(const char *line)
+{
+	return log_pattern_match(line) != NULL;
 }
 
 /* -1: in none. */

@@ -4,6 +4,7 @@
 #include "report/sections/cluster_story.h"
 #include "report/sections/cluster_tables.h"
 #include "report/sections/section_list.h"
+#include "report/sections/time_of_day.h"
 #include "report/sections/workload_story.h"
 #include "report/timeline/char_timeline.h"
 
@@ -100,6 +101,7 @@ static void summary_add_details(const struct report *r, const struct run_tables 
 
 	section_question(r);
 	tree_add_heading(r->tree, 3, "Phases", NULL);
+	report_add_paragraph(r, sentence_clock_zero(r->f), STYLE_NONE);
 	for (size_t i = 0; i < r->f->run->header.plan.n_phases; i++)
 		summary_add_phase(r, i);
 	summary_add_workloads(r);

@@ -2,6 +2,7 @@
 #include "report/document/sections.h"
 #include "report/sections/cluster_story.h"
 #include "report/sections/records_story.h"
+#include "report/sections/time_of_day.h"
 #include "report/sections/workload_story.h"
 
 #include "base/clock.h"
@@ -143,6 +144,7 @@ static void appendix_write_environment(struct writer *w)
 void write_appendix(struct writer *w)
 {
 	const struct run_header *h = &w->f->run->header;
+	struct message zero = sentence_clock_zero(w->f);
 	char wall[40];
 
 	w_part_begin(w, "appendix");
@@ -150,6 +152,10 @@ void write_appendix(struct writer *w)
 	appendix_write_commands(w);
 	if (w->is_verbose)
 		appendix_write_environment(w);
+	if (zero.en)
+		(void)tree_add(w->tree, BLOCK_PARAGRAPH, "%s",
+			       message_in(&zero, w->lang));
+	message_release(&zero);
 	(void)clock_format_wall(wall, sizeof(wall), h->wall_start_ns);
 	w_paragraph(
 		w, MSG_MADE_BY,

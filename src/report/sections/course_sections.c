@@ -2,7 +2,9 @@
 #include "report/render/phase_title.h"
 #include "report/sections/cluster_story.h"
 #include "report/sections/section_list.h"
+#include "report/sections/time_of_day.h"
 
+#include "analyse/cluster/log_warnings.h"
 #include "analyse/findings/phase_name.h"
 #include "base/format.h"
 #include "base/mem.h"
@@ -21,6 +23,7 @@ void section_phases(const struct report *r)
 		phase_cells_add(&t, r->f, i, r->lang);
 	}
 	report_add_table(r, &t, section_title(SECTION_PHASES, r->lang), false);
+	report_add_paragraph(r, sentence_clock_zero(r->f), STYLE_NONE);
 	for (size_t i = 0; i < plan->n_phases; i++) {
 		char *title = phase_title_text(plan, i, r->lang);
 
@@ -136,13 +139,54 @@ static void report_add_log_patterns(const struct report *r, int phase)
 	report_add_left_out(r, n, report_most_rows(r));
 }
 
+static void report_add_warning(const struct report *r, const struct log_warning *w)
+{
+	struct message who = message_at(w->first_ns - r->f->begin_ns);
+
+	message_append(&who, " ", message_of_names(&w->nodes));
+	if (w->count > 1)
+		who = MESSAGE(WARNING_COUNTED, who, message_number(w->count),
+			      message_at(w->last_ns - r->f->begin_ns));
+	(void)tree_add(r->tree, BLOCK_ITEM, "%s: " CODE_TEXT("%s"),
+		       message_in(&who, r->lang), w->text);
+	message_release(&who);
+}
+
+static void report_add_warnings(const struct report *r, const struct log_warnings *all)
+{
+	size_t most = report_most_rows(r);
+
+	for (size_t i = 0; i < all->len && i < most;) {
+		bool is_new = all->at[i].is_new;
+
+		(void)tree_add(
+			r->tree, BLOCK_FOLD, "%s",
+			phrase_template(is_new ? MSG_WARNINGS_NEW : MSG_WARNINGS_OTHER,
+					r->lang));
+		tree_open(r->tree);
+		for (; i < all->len && i < most && all->at[i].is_new == is_new; i++)
+			report_add_warning(r, &all->at[i]);
+		tree_close(r->tree);
+	}
+	if (all->len > most)
+		report_add_paragraph(
+			r, MESSAGE(WARNINGS_LEFT_OUT, message_number(all->len - most)),
+			STYLE_NONE);
+}
+
 void section_logs(const struct report *r)
 {
-	if (!r->f->n_log_patterns)
+	struct log_warnings warnings = log_warnings_find(r->f);
+
+	if (!r->f->n_log_patterns && !warnings.len)
 		report_add_phrase(r, topology_is_external(&r->f->run->header.topology)
 					     ? MSG_EXTERNAL_NO_LOGS
 					     : MSG_PAGE_NOTHING_LOGGED);
 	for (size_t i = 0; i < r->f->run->header.plan.n_phases; i++)
 		report_add_log_patterns(r, (int)i);
 	report_add_log_patterns(r, -1);
+	report_add_warnings(r, &warnings);
+	if (!topology_is_external(&r->f->run->header.topology))
+		report_add_phrase(r, MSG_LOGS_COMMAND);
+	log_warnings_release(&warnings);
 }

@@ -1,5 +1,6 @@
 /* outage_section.c - the outages of each workload, and what their reasons mean. */
 #include "report/sections/section_list.h"
+#include "report/sections/time_of_day.h"
 #include "report/sections/workload_story.h"
 
 #include "base/format.h"
@@ -45,6 +46,11 @@ static struct message outage_explanation(const struct findings *f,
 		message_release(&errors);
 	if (w->why.n_evidence && !(before && windows_share_reason(w, before)))
 		message_append(&m, "\n", message_copy(&w->why.evidence[0]));
+	if (topology_is_external(&f->run->header.topology) && !sum->first->unstarted)
+		message_append(&m, "\n",
+			       MESSAGE(BEGAN_AT_TIME,
+				       sentence_time_of_day(
+					       f, outage_start_ns(&sum->first->outage))));
 	if (sum->n > 1)
 		message_append(&m, "\n",
 			       MESSAGE(PAGE_LONGEST_OF, sentence_ranges(&sum->targets)));

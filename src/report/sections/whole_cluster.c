@@ -3,6 +3,7 @@
 #include "analyse/cluster/ailments.h"
 #include "report/sections/arrival_story.h"
 #include "report/sections/capture_story.h"
+#include "report/sections/time_of_day.h"
 
 /* ---- partitions ---- */
 
@@ -101,11 +102,13 @@ static struct sentences story_health(const struct findings *f)
 		struct ailment a = ailment_of(&which, s);
 
 		if (a.longest && !ailment_repeats_offline(&which, &a))
-			sentences_add(&all, a.ns > limit_ns ? SENTENCE_BAD : 0,
-				      MESSAGE(HEALTH_FROM, ailment_sentence(&a),
-					      message_units("%+.1f s",
-							    ns_to_s(a.longest->from_ns -
-								    f->begin_ns))));
+			sentences_add(
+				&all, a.ns > limit_ns ? SENTENCE_BAD : 0,
+				MESSAGE(HEALTH_FROM, ailment_sentence(&a),
+					message_units("%+.1f s",
+						      ns_to_s(a.longest->from_ns -
+							      f->begin_ns)),
+					sentence_time_of_day(f, a.longest->from_ns)));
 		ailment_release(&a);
 	}
 	return all;

@@ -1,5 +1,6 @@
 /* The nodes' logs in plain words: counted by phase, from a run directory, and shown. */
 #include "analyse/analyse.h"
+#include "analyse/cluster/log_warnings.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "record_kit.h"
@@ -164,6 +165,37 @@ START_TEST(a_log_that_is_garbled_is_a_note_and_no_more)
 }
 END_TEST
 
+START_TEST(unknown_warnings_are_folded_with_new_and_rare_ones_first)
+{
+	struct action_finding fault = {.is_fault = true, .in_effect.from_ns = SEC(20)};
+	struct findings with_fault;
+	struct log_warnings all;
+
+	kit_put_text(&dir, "logs/kafka1.log",
+		     "+1.000000000 out WARN only at the start\n"
+		     "+2.000000000 out WARN usual 1\n"
+		     "+21.000000000 out WARN usual 2\n"
+		     "+23.000000000 out WARN frequent 1\n"
+		     "+24.000000000 out INFO no ERROR\n"
+		     "+25.000000000 out WARN Fencing broker 2\n"
+		     "+26.000000000 out [2026-01-31 12:34:56,789] ERROR rare\n"
+		     "+26.000000000 out java.io.IOException: why\n"
+		     "+41.000000000 out WARN only at the end\n");
+	kit_put_text(&dir, "logs/kafka2.log", "+22.000000000 out WARN frequent 2\n");
+	make();
+	with_fault = f;
+	with_fault.actions = &fault;
+	with_fault.n_actions = 1;
+	all = log_warnings_find(&with_fault);
+	ck_assert_uint_eq(all.len, 3);
+	ck_assert_str_eq(all.at[0].text, "ERROR rare java.io.IOException: why");
+	ck_assert_str_eq(all.at[1].text, "WARN frequent 2");
+	ck_assert(all.at[1].is_new && all.at[1].count == 2 && all.at[1].nodes.len == 2);
+	ck_assert(!all.at[2].is_new && all.at[2].count == 1);
+	log_warnings_release(&all);
+}
+END_TEST
+
 static struct report_kit k;
 
 START_TEST(the_summary_tells_them)
@@ -208,6 +240,7 @@ static Suite *digest_suite(void)
 	tcase_add_test(found, a_name_that_is_missing_or_endless_is_no_trouble);
 	tcase_add_test(found, a_refused_write_has_its_topic_and_its_line);
 	tcase_add_test(found, a_log_that_is_garbled_is_a_note_and_no_more);
+	tcase_add_test(found, unknown_warnings_are_folded_with_new_and_rare_ones_first);
 	suite_add_tcase(s, found);
 	tcase_add_test(shown, the_summary_tells_them);
 	suite_add_tcase(s, shown);
