@@ -6,6 +6,7 @@
 #include "report/sections/exit_story.h"
 #include "report/sections/outage_story.h"
 #include "report/sections/story_lines.h"
+#include "report/sections/time_of_day.h"
 #include "report/sections/workload_story.h"
 
 #include <stdlib.h>
@@ -242,6 +243,15 @@ static struct message story_silence(const struct findings *f,
 			   : "");
 }
 
+/* kchaos has only watched, so the operator will look for the outage in dashboards. */
+static bool story_is_of_maintenance(const struct findings *f)
+{
+	for (size_t i = 0; i < f->n_actions; i++)
+		if (f->actions[i].nodes.len)
+			return false;
+	return topology_is_external(&f->run->header.topology);
+}
+
 static struct message story_outage_what(const struct findings *f,
 					struct story_affected *who,
 					const struct outage_sum *sum)
@@ -259,6 +269,12 @@ static struct message story_outage_what(const struct findings *f,
 		what = MESSAGE(STORY_OUTAGE, names, length, story_parts(f, sum));
 	else
 		what = MESSAGE(STORY_OUTAGE_TOO, names, length, story_parts(f, sum));
+	if (story_is_of_maintenance(f) && sum == &who->shares->sum &&
+	    !sum->first->unstarted)
+		message_append(&what, ", ",
+			       MESSAGE(BEGAN_AT_TIME,
+				       sentence_time_of_day(
+					       f, outage_start_ns(&sum->first->outage))));
 	if (sum->longest->operation == OPERATION_CONSUME &&
 	    story_outage_is_vague(sum->longest) && !sum->longest->outage.open &&
 	    2 * waited_ns < o->to_ns - o->from_ns)
