@@ -111,6 +111,10 @@
 	X(REGRESSION, "fail-on-regression", 0, NULL,                                                          \
 	  "exit with 1 if a value is worse by more than its error bar")                                       \
 	X(TAIL, "tail", 'n', "N", "number of lines (default 100)")                                            \
+	X(FROM, "from", 0, "TIME", "start: +12.5, or 07:35:48 in UTC")                                        \
+	X(TO, "to", 0, "TIME", "end")                                                                         \
+	X(ALL, "all", 0, NULL, "show repeated lines")                                                         \
+	X(UTC, "utc", 0, NULL, "show UTC times")                                                              \
 	X(VOLUMES, "keep-volumes", 0, NULL, "keep the volumes of the cluster")                                \
 	X(FORCE, "force", 0, NULL, "proceed although a run is active on the cluster")                         \
 	X(STOP, "stop", 0, "NODES",                                                                           \

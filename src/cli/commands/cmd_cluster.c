@@ -1,11 +1,10 @@
-/* cmd_cluster.c - `kchaos down`, `heal`, `logs`: a cluster without a run. */
+/* cmd_cluster.c - `kchaos down` and `heal`: a cluster without a run. */
 #include "cli/commands/cmd_cluster.h"
 
 #include "base/clock.h"
 #include "base/format.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "base/str.h"
 #include "cli/open/external.h"
 #include "cli/open/hosts.h"
 #include "cli/open/project.h"
@@ -240,72 +239,6 @@ static int cmd_heal_containers(const struct cli *cli, struct err *e)
 			 ? heal_project(cli, project, cli->count[OPTION_QUIET] > 0, e)
 			 : -1;
 
-	free(project);
-	return rc;
-}
-
-static const struct node *cmd_logs_find_node(const struct cluster *c, const char *name,
-					     struct err *e)
-{
-	const struct topology *t = cluster_topology(c);
-	const struct node *n = topology_any_by_name(t, name), *there;
-	int64_t id;
-	struct strbuf names = STRBUF_INIT;
-
-	if (!n && str_to_int(name, &id) && id >= 0 && id <= INT32_MAX)
-		n = topology_by_id(t, (int32_t)id);
-	if (n)
-		return n;
-	if (cluster_missing(c)) {
-		err_set(e, CODE_HOST_UNSEEN,
-			"no responding host has a node '%s' of project '%s'; %s", name,
-			t->project, cluster_missing(c));
-		return NULL;
-	}
-	for (size_t i = 0; (there = topology_each(t, i)); i++)
-		strbuf_addf(&names, "%s%s", i ? ", " : "", there->name);
-	err_set(e, CODE_NODE_UNNAMED, "project '%s' has no node '%s'; it has %s",
-		t->project, name, strbuf_text(&names));
-	strbuf_release(&names);
-	return NULL;
-}
-
-static int print_log(const struct cli *cli, const char *project, const char *node,
-		     int64_t lines, struct err *e)
-{
-	struct cluster *c = attach_to_see(cli, project, e);
-	struct strbuf text = STRBUF_INIT;
-	const struct node *n;
-	int rc = -1;
-
-	if (!c)
-		return -1;
-	n = cmd_logs_find_node(c, node, e);
-	if (n)
-		rc = cluster_log_tail(c, n, (size_t)lines, &text, e);
-	if (rc == 0)
-		(void)fputs(strbuf_text(&text), stdout); /* main() checks stdout */
-	strbuf_release(&text);
-	cluster_free(c);
-	return rc;
-}
-
-int command_logs(const struct cli *cli, struct err *e)
-{
-	int64_t lines = 100;
-	char *project;
-	int rc;
-
-	if (cli->count[OPTION_TAIL] && (!str_to_int(cli->value[OPTION_TAIL], &lines) ||
-					lines < 1 || lines > 1000000))
-		return err_set(
-			e, CODE_OPTION_VALUE,
-			"option '--tail' must be a number from 1 to 1000000, not '%s'",
-			cli->value[OPTION_TAIL]);
-	project = only_project(cli, cli->value[OPTION_PROJECT], e);
-	if (!project)
-		return -1;
-	rc = print_log(cli, project, cli->args[0], lines, e);
 	free(project);
 	return rc;
 }

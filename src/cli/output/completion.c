@@ -47,7 +47,7 @@ static struct completion_values completion_values_of(const char *arg)
 		{"[PROJECT|RUN]", {COMPLETE_RUNS, NULL}},
 		{"[DIR]", {COMPLETE_DIRS, NULL}},
 		{"PATH", {COMPLETE_DIRS, NULL}},
-		{"NODE", {COMPLETE_NODES, NULL}},
+		{"[RUN] [SOURCE...]", {COMPLETE_NODES, NULL}},
 		{"MODE", {COMPLETE_WORDS, "copy empty in-place"}},
 		{"[PROJECT]", {COMPLETE_PROJECTS, NULL}},
 		{"NAME", {COMPLETE_PROJECTS, NULL}},
