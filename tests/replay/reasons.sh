@@ -74,6 +74,13 @@ check "a controller that stops in order leads until it ends" has homework \
 	'^office .* the quorum had no leader from \+62.24 s'
 check "a retry is not a new controller" has homework 'tried [^ ]+ as the controller'
 check "an outage without a cause says so" grep -q 'the cause was not found; all .* received a response' "$work"/*.outages
+check "an application has the reasons of the topic that it writes" has design-dual-write \
+	'^users api \| kill \| 0 \| node down \|.* all brokers were down from \+35.90 s'
+check "also lost responses" has design-dual-write '^users api \| lose-responses \| 0 \| responses lost \|'
+check "and refused writes" has design-dual-write '^users api \| refuse-writes \| - \| refused \|.* topic orders '
+check "its restart is told beside its recovery" has design-dual-write 'available from [^|]*; api \(kill at '
+check "a request that it had in hand is hit, too" has kafka-go-correct '^users [^|]*\| kill \|[^|]*\| no quorum \|'
+check "an outbox has none of Kafka's reasons" lacks design-outbox '^users .*(orders/|all brokers|topic orders)'
 
 screen_has() { grep -Eq -- "$2" <<<"$(tr -s ' \n' ' ' <"$kept/reports/$1/en.short")"; }
 check "a consumer that ended before there was lag did not come back" screen_has consumer-ends 'broken: never came back'

@@ -22,21 +22,6 @@ static struct prerequisites needs_of_partition(const struct topic_plan *t,
 				      .all_replicas = all_replicas};
 }
 
-bool prerequisites_of_application(const struct plan *plan, size_t i,
-				  struct prerequisites *out)
-{
-	for (size_t t = 0; t < plan->n_topics; t++) {
-		size_t partitions = (size_t)plan->topics[t].partitions;
-
-		if (i < partitions) {
-			*out = needs_of_partition(&plan->topics[t], (int32_t)i, true);
-			return true;
-		}
-		i -= partitions;
-	}
-	return false;
-}
-
 static struct prerequisites needs_of_group(const struct workload_plan *p)
 {
 	char *group = workload_resource_name(p);

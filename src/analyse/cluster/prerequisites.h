@@ -22,11 +22,6 @@ struct prerequisites {
 struct prerequisites prerequisites_of_window(const struct findings *f,
 					     const struct window *w);
 
-/* What an application may need: partition `i` of all those in the plan, written with acks=all. False: there are no
- * more. */
-bool prerequisites_of_application(const struct plan *plan, size_t i,
-				  struct prerequisites *out);
-
 /* What the coordinator of a group (OFFSETS_TOPIC) or of a transactional id (TRANSACTIONS_TOPIC) needs. */
 struct prerequisites prerequisites_of_coordinator(const char *topic, const char *name);
 

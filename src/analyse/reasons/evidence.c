@@ -247,6 +247,15 @@ static struct message evidence_bootstrap_down(const struct evidence_writer *w,
 		       evidence_seen_end(w, x));
 }
 
+static struct message evidence_refusal(const struct evidence_writer *w,
+				       const struct observation *x)
+{
+	return MESSAGE(
+		TOPIC_REFUSED_WRITES,
+		evidence_action(w, message_text(w->c->prerequisites.topic), x->action),
+		evidence_seen_end(w, x));
+}
+
 /* What the client has reported about itself. */
 static struct message evidence_of_client(const struct evidence_writer *w,
 					 const struct reason_interval *p)
@@ -393,7 +402,7 @@ static void evidence_append_interval(const struct evidence_writer *w,
 		evidence_append(w, MESSAGE(BEGAN_AT_END, evidence_partition(w),
 					   evidence_time(w, p->from_ns)));
 		break;
-	case REASON_REFUSED:
+	case REASON_REFUSED: evidence_append(w, evidence_refusal(w, p->seen)); break;
 	case REASON_FENCED:
 	case REASON_COUNT: break;
 	}

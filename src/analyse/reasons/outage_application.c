@@ -6,10 +6,12 @@
 #include "analyse/common/steps.h"
 #include "analyse/reasons/outage_reasons.h"
 #include "analyse/reasons/steps.h"
+#include "analyse/workloads/steps.h"
 #include "base/http_target.h"
 #include "base/mem.h"
 #include "model/kafka/kafka_error.h"
 #include "model/plan/action.h"
+#include "model/plan/path.h"
 
 static const struct workload_plan *application_plan(const struct reason_ctx *reason_ctx,
 						    const struct window *w)
@@ -19,11 +21,27 @@ static const struct workload_plan *application_plan(const struct reason_ctx *rea
 
 /* ---- the partition ---- */
 
+/* A fault also hits a request that the application has had in hand for no longer than usual. */
+static int64_t application_begun_by_ns(const struct reason_ctx *reason_ctx,
+				       const struct window *w)
+{
+	const struct records *r = &reason_ctx->records[w->workload];
+	size_t n = r->n_partitions ? r->first[1] : 0;
+	size_t i = items_from(r->items, n, w->outage.from_latest_ns);
+	int64_t usual_ns = w->outage.from_latest_ns +
+			   prompt_ns(&reason_ctx->f->workloads[w->workload],
+				     application_plan(reason_ctx, w)->late_after_ns);
+
+	if (i < n && r->items[i].done_ns != NEVER)
+		usual_ns = ns_min(usual_ns, r->items[i].done_ns);
+	return ns_max(usual_ns, begun_by_ns(reason_ctx->f, w) + SHARP_NS);
+}
+
 /* What began after the outage is not its cause. */
 static struct application_obstacle application_obstacle_of(
 	const struct reason_ctx *reason_ctx, const struct state_history *c)
 {
-	int64_t begun_by = begun_by_ns(reason_ctx->f, c->window) + SHARP_NS;
+	int64_t begun_by = application_begun_by_ns(reason_ctx, c->window);
 	int64_t end = outage_end_ns(&c->window->outage);
 	struct application_obstacle o = {.state = STATE_SERVES};
 
@@ -65,7 +83,8 @@ struct state_history *application_choose_history(const struct reason_ctx *reason
 			continue;
 		c->is_left_out = true;
 		o = application_obstacle_of(reason_ctx, c);
-		if (application_obstacle_is_worse(&o, &most)) {
+		if (application_obstacle_is_worse(&o, &most) ||
+		    (c->refusal && !best->refusal && !most.ns)) {
 			most = o;
 			best = c;
 		}
@@ -76,17 +95,14 @@ struct state_history *application_choose_history(const struct reason_ctx *reason
 
 /* ---- its own container ---- */
 
-/* NULL: it is in no container of the Compose file. */
-static const struct node *application_service(const struct reason_ctx *reason_ctx,
-					      const struct window *w)
+const struct node *application_service(const struct findings *f,
+				       const struct workload_plan *p)
 {
-	const struct workload_plan *p = application_plan(reason_ctx, w);
 	struct http_target to = {{0}, 0};
 
-	if (w->operation != OPERATION_HTTP || !p->target ||
-	    http_target_parse(p->target, &to))
+	if (p->ask != OPERATION_HTTP || !p->target || http_target_parse(p->target, &to))
 		return NULL;
-	return topology_any_by_name(&reason_ctx->f->run->header.topology, to.host);
+	return topology_any_by_name(&f->run->header.topology, to.host);
 }
 
 /* What an event of its container means; 0: nothing, 1: it serves, -1: it does not. */
@@ -112,14 +128,11 @@ static bool service_is_signalled(const struct event *ev, int32_t node)
 	       strcmp(ev->name, "kill") == 0;
 }
 
-/* The downtime of its container in which the outage began. False: it was up. Docker may report the end long
- * after the signal that caused it. */
-static bool service_find_downtime(const struct reason_ctx *reason_ctx,
-				  const struct window *w, int32_t node,
-				  struct downtime *out)
+/* The last downtime of a container that began by `begun_by`. False: none reaches into the outage. Docker may report
+ * the end long after the signal that caused it. */
+static bool service_find_downtime(const struct timeline *t, const struct window *w,
+				  int32_t node, int64_t begun_by, struct downtime *out)
 {
-	const struct timeline *t = &reason_ctx->f->run->timeline;
-	int64_t begun_by = begun_by_ns(reason_ctx->f, w) + SHARP_NS;
 	int64_t down_by = begun_by;
 
 	*out = (struct downtime){.node = node, .from_ns = NEVER, .to_ns = NEVER};
@@ -160,36 +173,111 @@ static struct message service_end(const struct reason_ctx *reason_ctx,
 		       : MESSAGE(UNTIL, application_time(reason_ctx, x->to_ns));
 }
 
-bool application_decide_by_service(const struct reason_ctx *reason_ctx, struct window *w)
+static struct message service_downtime_message(const struct reason_ctx *reason_ctx,
+					       const struct window *w,
+					       const struct node *n,
+					       const struct downtime *x)
 {
-	const struct node *n = application_service(reason_ctx, w);
-	struct message name;
-	struct downtime x;
-	int cause;
+	int cause = fault_behind_downtime(reason_ctx->f, x->node, x->from_ns,
+					  SHOWS_WITHIN_NS);
+	struct message name = message_text(n->name);
 
-	if (!n || !service_find_downtime(reason_ctx, w, n->id, &x))
-		return false;
-	cause = fault_behind_downtime(reason_ctx->f, x.node, x.from_ns, SHOWS_WITHIN_NS);
-	name = message_text(n->name);
 	if (cause >= 0) {
 		const struct action_finding *a = &reason_ctx->f->actions[cause];
 
 		name = MESSAGE(NODE_AFTER_ACTION, name, message_text(a->kind),
 			       application_time(reason_ctx, a->requested_ns));
 	}
+	return MESSAGE(NODE_DOWN, name, service_end(reason_ctx, w, x));
+}
+
+void application_write_downtime(const struct reason_ctx *reason_ctx, struct window *w)
+{
+	const struct findings *f = reason_ctx->f;
+	const struct node *n = application_service(f, application_plan(reason_ctx, w));
+	struct downtime x;
+	struct message m;
+
+	if (!n || !service_find_downtime(&f->run->timeline, w, n->id,
+					 outage_end_ns(&w->outage), &x))
+		return;
+	m = service_downtime_message(reason_ctx, w, n, &x);
+	/* Most reports show only the first sentence, which must not blame the client for its restart. */
+	if (w->why.reason == REASON_CLIENT_ARTEFACT && w->why.n_evidence &&
+	    w->why.evidence[0].id != MSG_ERRORS_SEEN)
+		message_append(&w->why.evidence[0], "; ", m);
+	else
+		application_append(&w->why, m);
+}
+
+bool application_decide_by_service(const struct reason_ctx *reason_ctx, struct window *w)
+{
+	const struct findings *f = reason_ctx->f;
+	const struct node *n = application_service(f, application_plan(reason_ctx, w));
+	struct downtime x;
+	int cause;
+
+	if (!n || !service_find_downtime(&f->run->timeline, w, n->id,
+					 begun_by_ns(f, w) + SHARP_NS, &x))
+		return false;
+	cause = fault_behind_downtime(f, x.node, x.from_ns, SHOWS_WITHIN_NS);
+	application_append(&w->why, service_downtime_message(reason_ctx, w, n, &x));
 	w->outage.action = cause;
 	w->why.first_action = cause;
 	w->why.reason = w->why.first = REASON_NODE_DOWN;
 	w->why.ns[REASON_NODE_DOWN] = outage_end_ns(&w->outage) -
 				      outage_start_ns(&w->outage);
-	application_append(&w->why,
-			   MESSAGE(NODE_DOWN, name, service_end(reason_ctx, w, &x)));
 	if (x.to_ns != NEVER && !w->outage.open && outage_end_ns(&w->outage) > x.to_ns)
 		application_append(
 			&w->why,
 			MESSAGE(NEXT_SUCCESS,
 				message_duration(outage_end_ns(&w->outage) - x.to_ns)));
 	return true;
+}
+
+/* ---- other services ---- */
+
+bool fault_covers_onset(const struct findings *f, const struct action_finding *a,
+			const struct window *w)
+{
+	return a->is_fault && !a->failed &&
+	       a->in_effect.from_ns <= begun_by_ns(f, w) + SHARP_NS &&
+	       a->in_effect.to_ns > w->outage.from_ns;
+}
+
+/* Of a service that has been in trouble since `from_ns`. */
+static bool service_may_explain(const struct findings *f, const struct window *w,
+				int32_t id, int64_t from_ns)
+{
+	const char *name = topology_name(&f->run->header.topology, id);
+
+	return is_aux_service(id) && name &&
+	       (from_ns >= w->outage.from_ns - SHOWS_WITHIN_NS ||
+		plan_has_table_in(&f->run->header.plan, name));
+}
+
+bool application_has_other_cause(const struct findings *f, const struct window *w)
+{
+	bool has = false;
+
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+
+		if (!fault_covers_onset(f, a, w))
+			continue;
+		has |= (a->traits & ACTION_FAILS_DATABASE) != 0;
+		for (size_t k = 0; k < a->nodes.len; k++)
+			has |= service_may_explain(f, w, a->nodes.id[k],
+						   a->in_effect.from_ns);
+	}
+	for (size_t i = 0; i < f->n_exits; i++) {
+		const struct exit_finding *x = &f->exits[i];
+
+		has |= x->at_ns <= begun_by_ns(f, w) + SHARP_NS &&
+		       (x->started_ns == NEVER || x->started_ns > w->outage.from_ns) &&
+		       service_may_explain(f, w, x->node, x->at_ns);
+	}
+	return has && w->operation != OPERATION_RECORD;
 }
 
 /* ---- errors ---- */

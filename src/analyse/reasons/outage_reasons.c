@@ -49,21 +49,30 @@ static struct state_history state_history_of(const struct findings *f, struct wi
 	return c;
 }
 
-/* It is unknown which partitions an application needs, so each one has a history. */
+/* It is unknown which of its partitions a request to an application needs, so each one has a history. */
 static void outage_reasons_add(struct outage_reasons *y, const struct findings *f,
-			       struct window *w)
+			       size_t workload)
 {
-	struct prerequisites p;
-	size_t n = 0;
+	const struct workload_finding *x = &f->workloads[workload];
+	struct application_needs needs = {0};
 
-	while (operation_is_of_application(w->operation) &&
-	       prerequisites_of_application(&f->run->header.plan, n, &p)) {
-		*GROW(y->at, y->len) = (struct state_history){.window = w,
-							      .prerequisites = p};
-		n++;
+	if (x->n_windows && operation_is_of_application(x->operation))
+		needs = application_needs_of(f, &f->run->header.plan.workloads[workload]);
+	for (size_t k = 0; k < x->n_windows; k++) {
+		struct window *w = &x->windows[k];
+
+		if (!needs.len || application_has_other_cause(f, w)) {
+			*GROW(y->at, y->len) = state_history_of(f, w);
+			continue;
+		}
+		for (size_t i = 0; i < needs.len; i++)
+			*GROW(y->at, y->len) = (struct state_history){
+				.window = w,
+				.prerequisites = needs.at[i],
+				.refusal = application_find_refusal(f, w,
+								    needs.at[i].topic)};
 	}
-	if (n == 0)
-		*GROW(y->at, y->len) = state_history_of(f, w);
+	free(needs.at);
 }
 
 struct outage_reasons *outage_reasons_new(const struct replay *r)
@@ -72,8 +81,7 @@ struct outage_reasons *outage_reasons_new(const struct replay *r)
 	struct outage_reasons *y = xcalloc(1, sizeof(*y));
 
 	for (size_t i = 0; i < f->run->header.plan.n_workloads; i++)
-		for (size_t k = 0; k < f->workloads[i].n_windows; k++)
-			outage_reasons_add(y, f, &f->workloads[i].windows[k]);
+		outage_reasons_add(y, f, i);
 	sort_nearly(y->at, y->len, sizeof(*y->at), by_begin);
 	return y;
 }
@@ -407,9 +415,11 @@ static void outage_decide_application(const struct reason_ctx *reason_ctx,
 
 	/* Without an obstacle in time, what came later explains nothing. */
 	if (o.ns == 0)
-		state_history_truncate(c, 1);
-	if (!application_decide_by_service(reason_ctx, c->window))
-		outage_decide_reason(reason_ctx, c, o.ns > 0);
+		state_history_keep_first(c);
+	if (!application_decide_by_service(reason_ctx, c->window)) {
+		outage_decide_reason(reason_ctx, c, o.ns > 0 && !c->refusal);
+		application_write_downtime(reason_ctx, c->window);
+	}
 	application_write_errors(reason_ctx, c->window);
 }
 

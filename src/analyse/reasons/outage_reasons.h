@@ -81,6 +81,8 @@ struct state_history {
 	size_t len;
 	/* those that overlap the window, while it is decided */
 	struct observations seen;
+	/* of an application: the fault by which the topic refused writes when the outage began; NULL: none */
+	const struct action_finding *refusal;
 	bool is_left_out; /* another history explains this outage of an application */
 };
 
@@ -159,8 +161,8 @@ enum outage_side reason_side(enum reason r);
 void state_history_update(const struct replay *r, struct state_history *c,
 			  int64_t from_ns);
 
-/* Drops the intervals after the first `len`. */
-void state_history_truncate(struct state_history *c, size_t len);
+/* Its first state lasts until the next obstacle; from then on it claims nothing. */
+void state_history_keep_first(struct state_history *c);
 void state_history_release(struct state_history *c);
 
 /* The last change of the partition's leader to another node within the span, its end included; NULL: none. */
@@ -187,6 +189,31 @@ bool state_is_obstacle(enum outage_state s);
 void decide_open_intervals(const struct reason_ctx *reason_ctx,
 			   const struct state_history *c,
 			   struct reason_intervals *reason_intervals);
+
+/* The partitions that a workload's application may need (application_topics.c). The caller frees `at`. */
+struct application_needs {
+	struct prerequisites *at;
+	size_t len;
+};
+struct application_needs application_needs_of(const struct findings *f,
+					      const struct workload_plan *w);
+const struct action_finding *application_find_refusal(const struct findings *f,
+						      const struct window *w,
+						      const char *topic);
+
+/* The service that takes the requests; NULL: it is in no container of the Compose file. */
+const struct node *application_service(const struct findings *f,
+				       const struct workload_plan *p);
+
+/* Was it a fault that was in effect when the outage began? */
+bool fault_covers_onset(const struct findings *f, const struct action_finding *a,
+			const struct window *w);
+
+/* Had a database failed when the outage began, or did another service fail just then? Then Kafka is not shown to be the cause. */
+bool application_has_other_cause(const struct findings *f, const struct window *w);
+
+/* Adds to window->why that the application's own container went down during the outage, if it did. */
+void application_write_downtime(const struct reason_ctx *reason_ctx, struct window *w);
 
 /* What kept the partition of `c` from being written in an application's outage. */
 struct application_obstacle {

@@ -510,9 +510,15 @@ static bool waits_for_response(struct moment *m)
 	return m->state && was_observed(m, SEEN_SLOW_RESPONSE, is_own_write_at_leader);
 }
 
+static bool is_refusal_of_topic(const struct moment *m, const struct observation *x)
+{
+	return &m->ctx->f->actions[x->action] == m->history->refusal;
+}
+
 static bool shows_refusal(struct moment *m)
 {
-	return errors_say(m, REASON_REFUSED);
+	return was_observed(m, SEEN_FAULT, is_refusal_of_topic) ||
+	       errors_say(m, REASON_REFUSED);
 }
 
 static bool shows_fencing(struct moment *m)
@@ -619,7 +625,7 @@ static const struct reason_rule {
 	{REASON_APPLICATION, SIDE_OF_CLIENT, shows_application_error,
 	 "the application responded with an unexpected status, exit code or text"},
 	{REASON_REFUSED, SIDE_OF_CLIENT, shows_refusal,
-	 "most errors were about the size, the timestamp or the key of records, or about permissions"},
+	 "most errors were about the size, the timestamp or the key of records, or about permissions; or refuse-writes hit the application's topic"},
 	{REASON_FENCED, SIDE_OF_CLIENT, shows_fencing,
 	 "most errors said that the epoch of the producer was outdated"},
 	{REASON_BUSY_MACHINE, SIDE_UNKNOWN, shows_busy_machine,

@@ -397,10 +397,23 @@ void state_history_update(const struct replay *r, struct state_history *c,
 		*GROW(c->state_intervals, c->len) = m;
 }
 
-void state_history_truncate(struct state_history *c, size_t len)
+static void state_history_truncate(struct state_history *c, size_t len)
 {
 	while (c->len > len)
 		state_interval_release(&c->state_intervals[--c->len]);
+}
+
+void state_history_keep_first(struct state_history *c)
+{
+	struct state_interval rest = state_interval_new(STATE_UNREPORTED, NO_NODE);
+
+	rest.from_ns = NEVER;
+	for (size_t i = c->len; i-- > 1;)
+		if (state_is_obstacle(c->state_intervals[i].state))
+			rest.from_ns = rest.began_ns = c->state_intervals[i].from_ns;
+	state_history_truncate(c, 1);
+	if (rest.from_ns != NEVER)
+		*GROW(c->state_intervals, c->len) = rest;
 }
 
 void state_history_release(struct state_history *c)

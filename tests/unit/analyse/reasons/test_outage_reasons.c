@@ -1338,6 +1338,61 @@ START_TEST(an_application_that_is_out_as_long_as_one_broker_is_told_so)
 }
 END_TEST
 
+static void arrives_at(size_t workload, enum stage_kind kind, const char *target,
+		       const char *by, enum stage_role role)
+{
+	struct workload_plan *w = &k.run.header.plan.workloads[workload];
+
+	*GROW(w->arrives, w->n_arrives) = (struct stage_plan){.kind = kind,
+							      .target = xstrdup(target),
+							      .by = xstrdup(by),
+							      .role = role,
+							      .times = 1};
+}
+
+/* What comes before the topic "own", which the scenario lacks and whose leader dies. */
+static const struct {
+	const char *by, *other_fault;
+	enum stage_kind kind;
+	enum stage_role role;
+	enum reason reason;
+} designs[] = {
+	{"api", NULL, STAGE_COMMAND, STAGE_KEEPS, REASON_NO_LEADER},
+	{"api", "fail-database", STAGE_COMMAND, STAGE_KEEPS, REASON_APPLICATION},
+	{"api", NULL, STAGE_COMMAND, STAGE_PASSES_ON, REASON_APPLICATION},
+	{"relay", NULL, STAGE_COMMAND, STAGE_KEEPS, REASON_APPLICATION},
+	{"api", NULL, STAGE_TOPIC, STAGE_KEEPS, REASON_APPLICATION},
+};
+
+START_TEST(an_application_has_the_reasons_of_the_topics_that_its_requests_write)
+{
+	size_t w = probe_requests(OPERATION_COMMAND, 0, ERROR_EXIT_CODES + 1, 19000);
+
+	arrives_at(w, designs[_i].kind, "first", "api", designs[_i].role);
+	arrives_at(w, STAGE_TOPIC, "own", designs[_i].by, STAGE_KEEPS);
+	kill_3();
+	for (int32_t node = 1; node <= 3; node++) {
+		fake_partition(&k, node, "own", 0, 1, "12", -900);
+		fake_partition(&k, node, "own", 1, 3, "123", -900);
+	}
+	if (designs[_i].other_fault)
+		fake_action(&k, designs[_i].other_fault, 1, 9990, 10000);
+	assert_reason(only_why(w), designs[_i].reason);
+}
+END_TEST
+
+START_TEST(only_a_refusal_of_its_own_topic_explains_an_application)
+{
+	size_t w = probe_requests(OPERATION_COMMAND, 0, ERROR_EXIT_CODES + 1, 19000);
+
+	all_is_well();
+	fake_action(&k, "refuse-writes", 1, 9990, 10000);
+	params_set(&k.run.header.plan.phases[0].actions[0].params, "topic",
+		   _i ? "t" : "other", 0);
+	assert_reason(only_why(w), _i ? REASON_REFUSED : REASON_APPLICATION);
+}
+END_TEST
+
 /* For each reason: its number is _i. */
 START_TEST(the_manual_says_what_each_reason_needs)
 {
@@ -1428,6 +1483,11 @@ static TCase *evidence_case(void)
 		c,
 		a_group_that_waits_for_a_dead_members_session_is_not_the_clients_share);
 	tcase_add_test(c, an_application_that_is_out_as_long_as_one_broker_is_told_so);
+	tcase_add_loop_test(
+		c, an_application_has_the_reasons_of_the_topics_that_its_requests_write,
+		0, (int)ARRAY_LEN(designs));
+	tcase_add_loop_test(c, only_a_refusal_of_its_own_topic_explains_an_application, 0,
+			    2);
 	tcase_add_loop_test(c, the_manual_says_what_each_reason_needs, 0, REASON_COUNT);
 	return c;
 }
