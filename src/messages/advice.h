@@ -71,8 +71,8 @@
 	X(LOOK_AT_RECORDS, "`kchaos report` has the counts of each producer, the first lost records and the changes of leaders", \
 	  "в `kchaos report` есть счётчики каждого продюсера, первые потерянные записи и смены лидеров") \
 	X(LOOK_AT_COMMAND, "see the output of the command", "см. вывод команды") \
-	X(LOOK_AT_LOGS, "see the last lines of its log, and logs/ in the run directory", \
-	  "см. последние строки его лога и logs/ в каталоге прогона") \
+	X(LOOK_AT_LOGS, "see the last lines of its log, and `kchaos logs`", \
+	  "см. последние строки его лога и `kchaos logs`") \
 	X(LOOK_AT_REPORT, "`kchaos report` has all results, and what the nodes logged", \
 	  "в `kchaos report` есть все результаты и сообщения из логов узлов")
 /* clang-format on */

@@ -146,8 +146,8 @@
 	  "реплика покидает ISR, если отстаёт дольше replica.lag.time.max.ms или её брокер остановлен либо молчит дольше broker.session.timeout.ms: поднимите их выше длины заминки; цена — столько её будут ждать записи") \
 	X(REMEDY_TIMEOUT_TOO_LITTLE, "no usual value of {0} meets the limit of {1}: about {2} would remain; avoid that fault, or raise the limit", \
 	  "ни одно обычное значение {0} не укладывается в предел {1}: останется около {2}; избегайте этого отказа или поднимите предел") \
-	X(REMEDY_NEVER_BACK, "{0} stalled at {1} and did not come back: see whether its program still ran, and its last lines in logs/", \
-	  "{0}: простой начался в {1} и не закончился; проверьте, работала ли программа, и её последние строки в logs/") \
+	X(REMEDY_NEVER_BACK, "{0} stalled at {1} and did not come back: see whether its program still ran, and its last lines in `kchaos logs`", \
+	  "{0}: простой начался в {1} и не закончился; проверьте, работала ли программа, и её последние строки в `kchaos logs`") \
 	X(REMEDY_LINGER, "raise linger.ms of {0} to 100: its small batches queue up, because the slowed broker answers one request after the other. Cost: delay for each record", \
 	  "поднимите linger.ms у {0} до 100: мелкие пакеты скапливаются, потому что замедленный брокер отвечает на запросы по одному; цена — такая задержка каждой записи") \
 	X(WAS_THROTTLED, "{0} throttled {1} from {2} {3} ({4}, or request_percentage)", \
@@ -169,8 +169,8 @@
 	  "Kafka не могла его обслуживать {0} ({1}: {2}); после этого прошло ещё {3}") \
 	X(STALL_UNTIL_RETURN, "{0}, until {1} was back", \
 	  "{0}, пока не вернулся {1}") \
-	X(REMEDY_OF_PROGRAM, "look at the client of {0}: {1}. Its output in logs/ may show what it waited for, such as a former leader or coordinator, a backoff or a session timeout", \
-	  "проверьте клиент ({0}): {1}. Чего он ждал (прежнего лидера или координатора, паузы между повторами, конца сессии), может быть видно по его выводу в logs/") \
+	X(REMEDY_OF_PROGRAM, "look at the client of {0}: {1}. Its output in `kchaos logs` may show what it waited for, such as a former leader or coordinator, a backoff or a session timeout", \
+	  "проверьте клиент ({0}): {1}. Чего он ждал (прежнего лидера или координатора, паузы между повторами, конца сессии), может быть видно по его выводу в `kchaos logs`") \
 	X(REMEDY_KEEP_RUNNING, "{0} stalled as {1}: start it again sooner, or run a second instance", \
 	  "{0}: простой начался, когда {1}; перезапускайте его раньше или держите второй экземпляр") \
 	X(STALL_WITH_PROGRAM, "{0} ceased to run at {1}", "{0} перестал работать в {1}") \

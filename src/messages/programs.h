@@ -16,8 +16,8 @@
 	X(WATCH_LAG_UP_TO, "lag up to {0}", "отставание до {0}") \
 		X(WATCH_NO_STALL, "{0} had no stall", "{0}: простоя не было") \
 	X(WATCH_AS_USUAL, "{0} paused no longer than usual", "{0}: паузы не дольше обычных") \
-	X(LOOK_AT_PROGRAMS, "`kchaos report` lists each stall with its fault; your programs' output is in logs/ of the run directory", \
-	  "`kchaos report` перечисляет все простои и их сбои; вывод ваших программ — в logs/ каталога прогона") \
+	X(LOOK_AT_PROGRAMS, "`kchaos report` lists each stall with its fault; your programs' output is in `kchaos logs`", \
+	  "`kchaos report` перечисляет все простои и их сбои; вывод ваших программ — в `kchaos logs`") \
 	X(WATCH_GROUP_STEADY, "{0} stalled for at most {1}", "{0} стояла не дольше {1}") \
 	X(WATCH_TOPIC_STEADY, "{0} was without records for at most {1}", "{0} оставался без записей не дольше {1}") \
 	X(WATCH_GROUP_BACK, "{0}; it came back", "{0}; она возобновила работу") \
