@@ -234,9 +234,11 @@ static void client_add_error(struct captured_client *c, const struct capture_not
 		x++;
 	if (!x || x == c->errors + c->n_errors) {
 		x = GROW(c->errors, c->n_errors);
-		*x = (struct client_error){request, (int16_t)n->value, 0, n->at_ns,
-					   n->until_ns};
+		*x = (struct client_error){
+			request, (int16_t)n->value, 0, n->at_ns, n->until_ns, NULL, 0};
 	}
+	*GROW(x->bursts, x->n_bursts) = (struct error_burst){{n->at_ns, n->until_ns},
+							     (uint64_t)n->count};
 	x->count += (uint64_t)n->count;
 	x->first_ns = n->at_ns < x->first_ns ? n->at_ns : x->first_ns;
 	x->last_ns = n->until_ns > x->last_ns ? n->until_ns : x->last_ns;
@@ -391,6 +393,8 @@ static void captured_client_release(struct captured_client *c)
 	for (size_t i = 0; i < c->n_groups; i++)
 		free(c->groups[i].name);
 	free(c->groups);
+	for (size_t i = 0; i < c->n_errors; i++)
+		free(c->errors[i].bursts);
 	free(c->errors);
 	free(c->connections);
 	free(c->pauses);

@@ -61,6 +61,11 @@ struct client_connection {
 	bool is_start_seen;
 };
 
+struct error_burst {
+	struct span when;
+	uint64_t count;
+};
+
 struct client_error {
 	/* "Produce", "Fetch", "OffsetCommit", ...; static */
 	const char *request;
@@ -68,6 +73,9 @@ struct client_error {
 	int code;
 	uint64_t count;
 	int64_t first_ns, last_ns;
+	/* as recorded */
+	struct error_burst *bursts;
+	size_t n_bursts;
 };
 
 struct client_group {
