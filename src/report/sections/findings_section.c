@@ -8,6 +8,7 @@
 #include "analyse/history/examples.h"
 #include "base/mem.h"
 #include "expect/headline.h"
+#include "report/sections/finding_time.h"
 
 /* A problem of a client, or else an expectation that failed. */
 struct ranked_finding {
@@ -146,6 +147,7 @@ static void story_add_problem(struct sentences *all, const struct findings *f,
 	else
 		sentences_add(all, p->is_risk ? 0 : SENTENCE_BAD,
 			      p->is_risk ? MESSAGE(FOUND_WARNING, m) : m);
+	all->at[all->len - 1].when = problem_time(f, c, p);
 	story_add_example(all, f, p->example, NULL);
 	story_add_fix(all, library_advice(c, p));
 }
@@ -243,8 +245,10 @@ static void story_add_failure(struct sentences *all, const struct findings *f,
 		example = is_explained ? unexplained_example(f, expect)
 				       : expectation_example(f, expect);
 	sentences_add(all, SENTENCE_BAD, m);
-	if (m.en)
+	if (m.en) {
+		all->at[all->len - 1].when = failure_time(f, x->result);
 		story_add_example(all, f, example, NULL);
+	}
 	if (!story_add_steps(all, f, x->result, told) && m.id == MSG_FOUND_REST)
 		story_add_fix(all, MESSAGE_PLAIN(FIX_REST));
 	if (!m.en && !is_explained)

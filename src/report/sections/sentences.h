@@ -28,6 +28,8 @@ struct sentences {
 		unsigned flags;
 		/* Of a finding about records: the one that its text ends with. */
 		struct record_ref example;
+		/* Of a finding: as in finding_time.h. */
+		struct span when;
 	} * at;
 	size_t len;
 };
