@@ -160,8 +160,9 @@ $(patsubst %.o,%.c,$(call obj,$(JOINED))): $(OBJECTS)/joined/%.c: FORCE
 UPLOT   := build/page/npm/node_modules/uplot
 build/page/uplot: src/report/html/package-lock.json src/report/html/uplot.sh
 	$(Q)src/report/html/uplot.sh build/page/npm; touch $@
-$(ASSETS): src/report/html/embed.sh src/report/html/page.css src/report/html/page.js build/page/uplot
+$(ASSETS): src/report/html/embed.sh src/report/html/page.css $(wildcard src/report/html/*.js) build/page/uplot
 	$(Q)src/report/html/embed.sh page_css=src/report/html/page.css page_js=src/report/html/page.js \
+	  inspector_js=src/report/html/inspector.js \
 	  uplot_js=$(UPLOT)/dist/uPlot.iife.min.js uplot_css=$(UPLOT)/dist/uPlot.min.css \
 	  uplot_licence=$(UPLOT)/LICENSE > $@
 
