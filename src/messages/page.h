@@ -18,16 +18,19 @@
 	X(PAGE_LASTED, "measured for", "длительность измерения") \
 	X(PAGE_LONGEST_OUT, "longest outage", "самый долгий простой") \
 	X(PAGE_LOST, "acknowledged records lost", "потеряно подтверждённых записей") \
+	X(PAGE_REQUESTS_LOST, "accepted requests lost", "потеряно принятых запросов") \
+	X(PAGE_BOTH_LOST, "requests or records lost", "потеряно запросов или записей") \
+	X(PAGE_KAFKA_KEPT, "Kafka lost 0 of {0}", "в Kafka потеряно 0 из {0}") \
 	X(PAGE_LOST_OF, "{0}: {1} of {2}", "{0}: {1} из {2}") \
 	X(PAGE_ELECTIONS, "changes of the active controller", "смен активного контроллера") \
 	X(PAGE_NONE, "none", "нет") \
 	X(PAGE_TIMELINE, "Timeline", "Временная шкала") \
 	X(PAGE_TIMELINE_HELP, \
-	  "All rows share one time axis, in seconds since the start of the first phase. A red bar is an outage: select it to see the evidence.", \
-	  "У всех строк одна ось времени: секунды от начала первой фазы. Красная полоса означает простой: нажмите на неё, чтобы увидеть подробности.") \
+	  "All rows share one time axis, in seconds since the start of the first phase. Select any bar to see the logs, leaders and errors of its time.", \
+	  "У всех строк одна ось времени: секунды от начала первой фазы. Нажмите на любую полосу, чтобы увидеть логи, лидеров и ошибки за это время.") \
 	X(PAGE_TIMELINE_KEYS, \
-	  "Drag to zoom, Shift and drag or the arrow buttons to pan, point for values. On the time axis: arrow keys move, + and - zoom, 0 resets.", \
-	  "Выделите участок, чтобы приблизить его; для сдвига тяните с клавишей Shift или нажимайте кнопки; наведите указатель, чтобы увидеть значения. На оси времени: стрелки сдвигают, + и - меняют масштаб, 0 сбрасывает его.") \
+	  "Click a bar or drag to inspect; Shift and drag pans. On the time axis: arrows move, + and - zoom, 0 resets, Enter inspects.", \
+	  "Нажмите на полосу или выделите участок, чтобы изучить его; для сдвига тяните с клавишей Shift. На оси времени: стрелки сдвигают, + и - меняют масштаб, 0 сбрасывает его, ввод открывает подробности.") \
 	X(PAGE_ZOOM_IN, "Zoom in", "Приблизить") \
 	X(PAGE_ZOOM_OUT, "Zoom out", "Отдалить") \
 	X(PAGE_EARLIER, "Earlier", "Раньше") \
@@ -44,6 +47,35 @@
 	X(PAGE_WORKLOADS, "workloads", "нагрузки") \
 	X(PAGE_PARTITIONS, "partitions", "партиции") \
 	X(PAGE_CLOSE_PANEL, "Close", "Закрыть") \
+	X(PAGE_EXAMPLES, "Examples", "Примеры") \
+	X(PAGE_MORE_EXAMPLES, "These examples have no history here; see", "Истории этих примеров здесь не показаны; см.") \
+	X(PAGE_OPEN_HISTORY, "Follow an example", "Проследить пример") \
+	X(PAGE_OPEN_TIME, "Inspect", "Изучить") \
+	X(PAGE_SELECTED, "Selected time", "Выбранное время") \
+	X(PAGE_COPY_LINK, "Copy link", "Скопировать ссылку") \
+	X(PAGE_COPIED, "Copied", "Скопировано") \
+	X(PAGE_WIDER, "Widen the time", "Расширить интервал") \
+	X(PAGE_TAB_LOGS, "Logs", "Логи") \
+	X(PAGE_TAB_LEADERS, "Leaders and ISR", "Лидеры и ISR") \
+	X(PAGE_TAB_ERRORS, "Client errors", "Ошибки клиентов") \
+	X(PAGE_FILTER, "Filter: word -excluded", "Фильтр: слово -исключить") \
+	X(PAGE_SOURCE, "Source", "Источник") \
+	X(PAGE_ALL_SOURCES, "All sources", "Все источники") \
+	X(PAGE_BY_TIME, "By time", "По времени") \
+	X(PAGE_LINES_NEW, "Did not occur before the first fault", "Не встречались до первого отказа") \
+	X(PAGE_LINES_USUAL, "Also occurred before the first fault", "Встречались и до первого отказа") \
+	X(PAGE_LINES_OMITTED, "Lines of this time that the page has no room for: up to", "Строк за это время, не поместившихся на странице: до") \
+	X(PAGE_LOG_DAMAGED, "Could not be read completely", "Не удалось прочитать целиком") \
+	X(PAGE_NO_ROOM, "further data is not on this page", "остальных данных на этой странице нет") \
+	X(PAGE_SHOW_MORE, "Show more", "Показать ещё") \
+	X(PAGE_NOTHING_RECORDED, "nothing was recorded in this time", "за это время ничего не записано") \
+	X(PAGE_PARTITION, "partition", "партиция") \
+	X(PAGE_LEADER, "leader", "лидер") \
+	X(PAGE_OUT_OF_SYNC, "out of sync", "отстают") \
+	X(PAGE_NOT_LISTED, "not in the metadata", "нет в метаданных") \
+	X(PAGE_INTERNAL_TOPICS, "Internal and temporary topics", "Служебные и временные топики") \
+	X(PAGE_CLIENT, "client", "клиент") \
+	X(PAGE_NO_SCRIPT, "Without scripts, bars lead only to outages and examples. For log lines, see", "Без скриптов полосы ведут только к простоям и примерам. Строки логов показывает") \
 	X(PAGE_TIME, "time", "время") \
 	X(PAGE_PHASES, "Phases", "Фазы") \
 	X(PAGE_ACTIONS, "Actions", "Действия") \
@@ -87,9 +119,7 @@
 	X(PAGE_SHARES, "share of the time", "доли причин") \
 	X(PAGE_SEEN, "observations", "наблюдения") \
 	X(PAGE_CLUSTER_THEN, "state of the cluster", "состояние кластера") \
-	X(PAGE_LOG_LINES, "log lines at that time", "строки логов за это время") \
 	X(PAGE_MORE_LEFT_OUT, "not shown here; see results.json", "здесь не показано; см. results.json") \
-	X(PAGE_LINES_LEFT_OUT, "lines not shown", "не показано") \
 	X(PAGE_WIDENED, "the error bar is wider because kchaos itself was delayed", \
 	  "погрешность больше из-за задержки самого kchaos") \
 	X(PAGE_AVAILABILITY, "Availability by phase", "Доступность по фазам") \

@@ -12,6 +12,19 @@
 	X(ROW_NODES_RUNNING, "nodes running", "узлов работает") \
 	X(ROW_MONITORING, "monitoring", "наблюдение") \
 	X(ROWS_MERGED, "+N: N more with the same line", "+N: ещё N таких же строк") \
+	/* of damaged records */ \
+	X(ROW_LOST, "lost", "потеряно") \
+	X(ROW_DUAL_WRITES, "dual writes", "двойная запись") \
+	X(ROW_SKIPPED, "skipped", "пропущено") \
+	X(ROW_DUPLICATED, "duplicated", "дубликаты") \
+	X(ROW_REORDERED, "reordered", "не по порядку") \
+	X(ROW_ABORTED_VISIBLE, "aborted, visible", "видны после отмены") \
+	X(ROW_TORN, "torn transactions", "неполные транзакции") \
+	X(ROW_NOT_ONCE, "not exactly once", "не ровно один раз") \
+	X(ROW_UNACCOUNTED, "unaccounted", "не учтено") \
+	X(ROW_REJECTED, "rejected", "отклонено") \
+	X(ROW_REDELIVERED, "redelivered", "доставлено снова") \
+	X(ROW_IN_KAFKA, "records", "записи") \
 	/* of a workload */ \
 	X(STATE_IDLE, "idle", "нет нагрузки") \
 	X(STATE_NOTHING_TO_READ, "nothing to read", "нечего читать") \
@@ -38,6 +51,7 @@
 	X(STATE_NO_CONTROLLER, "none", "нет") \
 	X(STATE_LEADERLESS, "{0} without a leader", "без лидера: {0}") \
 	X(STATE_STALE, "last known state, no broker responds", "последние данные, брокеры не отвечают") \
+	X(STATE_OUTDATED, "last known state, the responding brokers have an older one", "последние данные, у отвечающих брокеров они старее") \
 	X(STATE_FROZEN, "last known state, no controller", "последние данные, контроллера нет") \
 	X(STATE_GAP, "gap", "пропуск") \
 	X(STATE_NOT_OBSERVED, "not observed", "нет данных")

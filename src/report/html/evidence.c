@@ -9,7 +9,7 @@
 
 #include <inttypes.h>
 
-enum { LINES_BEGIN = 8, LINES_END = 4, LINE_BYTES = 300, EVIDENCE_SHOWN = 8 };
+enum { EVIDENCE_SHOWN = 8 };
 
 char *outage_group_anchor(char *buf, size_t cap, const struct page *p,
 			  const struct outage_group *x)
@@ -179,112 +179,10 @@ static void evidence_write_isr(const struct page *p, const struct window *w)
 			   p->plan->topics[topic].name, least);
 }
 
-/* ---- log lines ---- */
-
-/* Lines that help to explain an outage: warnings, errors, and changes of leaders. */
-static bool log_text_is_relevant(const char *line)
-{
-	static const char *const needles[] = {" WARN ",
-					      " ERROR ",
-					      " FATAL ",
-					      "Completed transition",
-					      "Fencing",
-					      "Shrinking ISR",
-					      "Expanding ISR",
-					      "unfenced",
-					      "active controller",
-					      "shutdown",
-					      "started"};
-
-	/* Settings and stack traces, which begin otherwise, are many and of little use. */
-	for (size_t i = 0; i < ARRAY_LEN(needles) && *line == '['; i++)
-		if (strstr(line, needles[i]))
-			return true;
-	return false;
-}
-
-static void evidence_write_log_line(const struct page *p, const struct node_log_line *l)
-{
-	size_t n = strlen(l->text);
-	char *text;
-
-	/* Not within a character: its first byte is not 10xxxxxx. */
-	if (n > LINE_BYTES)
-		for (n = LINE_BYTES; n > 0 && ((unsigned char)l->text[n] & 0xc0) == 0x80;
-		     n--)
-			;
-	text = xstrndup(l->text, n);
-	html_write(p, "%s %s %s%s\n", WHEN(p, l->at_ns), page_node(p, l->node), text,
-		   l->text[n] ? " …" : "");
-	free(text);
-}
-
-/* The first line at or after an instant. */
-static size_t log_lines_find_first(const struct node_log_line *lines, size_t n,
-				   int64_t at_ns)
-{
-	size_t low = 0, high = n;
-
-	while (low < high) {
-		size_t middle = (low + high) / 2;
-
-		if (lines[middle].at_ns < at_ns)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return low;
-}
-
-/* At most `most` of them; returns how many more there are. */
-static size_t evidence_write_log_span(const struct page *p,
-				      const struct node_log_line *lines, size_t n,
-				      struct span of, size_t most)
-{
-	size_t shown = 0, more = 0;
-
-	for (size_t i = log_lines_find_first(lines, n, of.from_ns);
-	     i < n && lines[i].at_ns <= of.to_ns; i++) {
-		if (!log_text_is_relevant(lines[i].text))
-			continue;
-		if (shown < most) {
-			evidence_write_log_line(p, &lines[i]);
-			shown++;
-		} else {
-			more++;
-		}
-	}
-	return more;
-}
-
-static void evidence_write_log(const struct page *p, const struct outage_group *x,
-			       const struct node_log_line *lines, size_t n)
-{
-	const struct window *w = x->windows[0];
-	int64_t middle = w->outage.from_ns + (w->outage.to_ns - w->outage.from_ns) / 2;
-	struct span begin = {w->outage.from_ns - NS_PER_S / 2,
-			     w->outage.from_latest_ns + 2 * NS_PER_S};
-	struct span end = {w->outage.to_earliest_ns - NS_PER_S, w->outage.to_ns};
-	size_t more;
-
-	if (n == 0)
-		return;
-	if (begin.to_ns > middle)
-		begin.to_ns = middle;
-	if (end.from_ns <= begin.to_ns)
-		end.from_ns = begin.to_ns + 1;
-	html_write(p, "<p class=\"what\">%s</p><pre tabindex=\"0\">", W(p, LOG_LINES));
-	more = evidence_write_log_span(p, lines, n, begin, LINES_BEGIN);
-	more += evidence_write_log_span(p, lines, n, end, LINES_END);
-	if (more)
-		html_write(p, "(+ %zu %s: logs/)", more, W(p, LINES_LEFT_OUT));
-	html_write(p, "</pre>\n");
-}
-
 /* ---- all of it ---- */
 
-void outage_group_write(const struct page *p, const struct outage_group *x,
-			const struct node_log_line *lines, size_t n_lines)
+/* The evidence for its longest outage, folded. */
+static void outage_group_write(const struct page *p, const struct outage_group *x)
 {
 	const struct window *w = x->windows[0];
 	char *name = page_workload(p, w->workload);
@@ -292,12 +190,15 @@ void outage_group_write(const struct page *p, const struct outage_group *x,
 	html_write(
 		p,
 		"<details class=\"evidence\"><summary><b>%s</b> %s .. %s · %s · %s</summary>\n"
-		"<div id=\"%s\"><dl>\n",
+		"<div id=\"%s\"",
 		name,
 		w->unstarted ? W(p, BEFORE_BEGIN) : WHEN(p, outage_start_ns(&w->outage)),
 		w->outage.open ? W(p, OPEN_END) : WHEN(p, outage_end_ns(&w->outage)),
 		FIGURE(p, "%s", WINDOW_LENGTH_TEXT(w)),
 		reason_name_in(w->why.reason, p->t->lang), OUTAGE_GROUP_ANCHOR(p, x));
+	html_write_time(p, span_within(outage_span(&w->outage),
+				       (struct span){p->f->begin_ns, p->f->end_ns}));
+	html_write(p, "><dl>\n");
 	free(name);
 	evidence_write_bounds(p, w);
 	evidence_write_affected(p, x);
@@ -309,7 +210,21 @@ void outage_group_write(const struct page *p, const struct outage_group *x,
 	evidence_write_controllers(p, w);
 	evidence_write_isr(p, w);
 	evidence_write_nodes(p, w);
-	html_write(p, "</dd>\n</dl>\n");
-	evidence_write_log(p, x, lines, n_lines);
-	html_write(p, "</div></details>\n");
+	html_write(p, "</dd>\n</dl>\n</div></details>\n");
+}
+
+void page_write_evidence(const struct page *p)
+{
+	for (size_t i = 0; i < p->plan->n_workloads; i++) {
+		struct outage_groups all;
+
+		if (!workload_is_scheduled(&p->f->workloads[i]))
+			continue;
+		all = outage_groups_of_workload(p->f, i);
+		for (size_t k = 0; k < all.len; k++)
+			if (all.at[k].rank < OUTAGE_GROUPS_SHOWN)
+				outage_group_write(p, &all.at[k]);
+		html_write_left_out(p, all.len, OUTAGE_GROUPS_SHOWN);
+		outage_groups_release(&all);
+	}
 }

@@ -17,8 +17,4 @@ char *outage_group_anchor(char *buf, size_t cap, const struct page *p,
 			  const struct outage_group *x);
 #define OUTAGE_GROUP_ANCHOR(p, x) outage_group_anchor((char[80]){0}, 80, p, x)
 
-/* The evidence for its longest outage, folded. `lines`: of the nodes' logs, by time. */
-void outage_group_write(const struct page *p, const struct outage_group *x,
-			const struct node_log_line *lines, size_t n_lines);
-
 #endif

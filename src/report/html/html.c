@@ -83,6 +83,12 @@ double page_seconds(const struct page *p, int64_t at_ns)
 	return ns_to_s(at_ns - p->f->begin_ns);
 }
 
+void html_write_time(const struct page *p, struct span s)
+{
+	html_write(p, " data-t=\"%.3f,%.3f\"", page_seconds(p, s.from_ns),
+		   page_seconds(p, s.to_ns));
+}
+
 char *page_figure(const struct page *p, char *buf, size_t cap, const char *fmt, ...)
 {
 	struct strbuf text = STRBUF_INIT;

@@ -1,7 +1,7 @@
 /*
  * html.h - the page's own: what its sections share. Escaped text, instants, names.
  *
- * Texts from outside get onto the page only as values of html_write() and as blocks of a tree: both escape them.
+ * Texts from outside get onto the page only as values of html_write() and data_write(), and as blocks of a tree: these escape them.
  * Owner: page_html(). Threads: one. Fails: never.
  */
 #ifndef REPORT_HTML_HTML_H
@@ -17,6 +17,7 @@ struct page {
 	const struct plan *plan;
 	size_t number; /* of the run, from 1: what its anchors begin with */
 	struct strbuf *out;
+	const struct proofs *proofs; /* within the run's sections (proofs.h) */
 };
 
 /* The phrase, the message in the page's language. */
@@ -52,6 +53,13 @@ char *page_when(const struct page *p, char *buf, size_t cap, int64_t at_ns);
 
 /* Seconds since the first phase began, as the script and the style sheet count. */
 double page_seconds(const struct page *p, int64_t at_ns);
+/* The attribute that tells the script which time an element is about. */
+void html_write_time(const struct page *p, struct span s);
+
+static inline bool page_has_timeline(const struct page *p)
+{
+	return p->f->end_ns > p->f->begin_ns;
+}
 
 const char *page_node(const struct page *p, int32_t id);
 
@@ -69,7 +77,7 @@ void chart_lanes(const struct page *p, size_t workload);
 /* What the script needs of them: {"id": ..., columns} in a JSON array's items, without names from outside. */
 void chart_data(const struct page *p);
 
-/* The evidence for the longest outages, to which the timeline leads (windows.c, evidence.c). */
+/* The evidence for the longest outages, to which the timeline leads (evidence.c). */
 void page_write_evidence(const struct page *p);
 
 /* Environment, and how to reproduce the run (setup_section.c). */

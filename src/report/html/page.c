@@ -1,7 +1,8 @@
 #include "report/html/page.h"
 
 #include "report/html/assets.h"
-#include "report/html/html.h"
+#include "report/html/inspector.h"
+#include "report/html/proofs.h"
 
 static void page_write_asset(const struct page *p, const struct asset *a)
 {
@@ -47,6 +48,8 @@ static void page_write_contents(const struct page *p, const struct tree *section
 	page_write_link(p, "timeline", W(p, TIMELINE));
 	page_write_link(p, "expect", W(p, EXPECTATIONS));
 	page_write_link(p, "story", W(p, HAPPENED));
+	if (p->proofs->len)
+		page_write_link(p, "examples", W(p, EXAMPLES));
 	for (enum section_id id = 0; id < SECTION_COUNT; id++)
 		if (sections[id].len)
 			page_write_link(p, section_anchor(id),
@@ -68,7 +71,7 @@ static void page_write_snapshots(const struct page *p)
 	section_end(p);
 }
 
-static void page_write_run(const struct page *p)
+static void page_write_run(const struct page *p, const struct strbuf *data)
 {
 	struct tree sections[SECTION_COUNT] = {0};
 	bool is_one = p->t->len == 1;
@@ -85,6 +88,7 @@ static void page_write_run(const struct page *p)
 	section_verdict(p);
 	section_timeline(p);
 	section_summary(p);
+	section_examples(p);
 	for (enum section_id id = 0; id < SECTION_COUNT; id++) {
 		if (!sections[id].len)
 			continue;
@@ -96,6 +100,7 @@ static void page_write_run(const struct page *p)
 	}
 	page_write_snapshots(p);
 	section_setup(p);
+	strbuf_add(p->out, strbuf_text(data), data->len);
 	html_write(p, "</article>\n");
 }
 
@@ -109,6 +114,19 @@ static struct page page_of(const struct report_request *t, size_t i, struct strb
 			     .plan = &r->f.run->header.plan,
 			     .number = i + 1,
 			     .out = out};
+}
+
+/* The data is made first, as it tells how large the logs are, and stands last, so that the verdict is shown at once. */
+static void page_add_run(const struct report_request *t, size_t i, struct strbuf *out)
+{
+	struct strbuf data = STRBUF_INIT;
+	struct page aside = page_of(t, i, &data), p = page_of(t, i, out);
+	struct proofs proofs = proofs_make(&p, inspector_write_data(&aside));
+
+	p.proofs = &proofs;
+	page_write_run(&p, &data);
+	proofs_release(&proofs);
+	strbuf_release(&data);
 }
 
 /* Which runs, and what came of them. */
@@ -166,6 +184,7 @@ static void page_write_scripts(const struct page *p)
 	}
 	html_write(p, "<script>\n");
 	page_write_asset(p, &asset_page_js);
+	page_write_asset(p, &asset_inspector_js);
 	html_write(p, "</script>\n</body>\n</html>\n");
 }
 
@@ -176,10 +195,8 @@ int page_html(const struct report_request *t, struct strbuf *out, UNUSED struct 
 	page_write_head(&p, t->len == 1 ? plan_title_in(p.plan, t->lang) : W(&p, RUNS));
 	if (t->len > 1)
 		page_write_run_list(t, out);
-	for (size_t i = 0; i < t->len; i++) {
-		p = page_of(t, i, out);
-		page_write_run(&p);
-	}
+	for (size_t i = 0; i < t->len; i++)
+		page_add_run(t, i, out);
 	page_write_footer(&p);
 	page_write_chart_data(t, out);
 	page_write_scripts(&p);

@@ -1,6 +1,6 @@
 /*
- * page.js - what the page does beyond being read: zoom and pan, values at an instant in every lane, the evidence
- * beside the timeline, charts by uPlot where the build had it. Everything it shows is on the page already.
+ * page.js - what the page does beyond being read: zoom and pan, values at an instant in every lane,
+ * charts by uPlot where the build had it. Everything it shows is on the page already.
  */
 "use strict";
 (() => {
@@ -30,6 +30,8 @@
 			view(from, span) {
 				for (const { el, a, b } of bars)
 					el.classList.toggle("off", b < from || a > from + span);
+				/* Tab stops at the first one that is in view. */
+				all(lane, "span.bar[tabindex]:not(.off)").forEach((el, i) => { el.tabIndex = i ? -1 : 0; });
 			},
 		};
 	}
@@ -177,7 +179,7 @@
 		}
 
 		function rowsWith(words) {
-			rows = rows || all(run, "table:not(.expect) tbody tr").map((el) => ({ el, text: el.textContent.toLowerCase() }));
+			rows = rows || all(run, "table:not(.expect, .slot *) tbody tr").map((el) => ({ el, text: el.textContent.toLowerCase() }));
 			let n = 0;
 			for (const row of rows) {
 				const stays = words.every((w) => row.text.includes(w));
@@ -277,6 +279,8 @@
 		}
 
 		const zoom = (by, around) => view(around - (around - state.from) * by, state.span * by);
+		/* For inspector.js, which answers with "reveal". */
+		const inspect = () => root.dispatchEvent(new CustomEvent("span", { detail: [state.from, state.from + state.span] }));
 		const middle = () => (state.at !== null ? state.at : state.from + state.span / 2);
 		const does = {
 			in: () => zoom(0.5, middle()),
@@ -327,6 +331,7 @@
 				return;
 			const a = within(was.t), b = within(timeAt(ev));
 			view(Math.min(a, b), Math.abs(a - b));
+			inspect();
 		});
 		lanesBox.addEventListener("pointerleave", () => {
 			cancelAnimationFrame(asked);
@@ -358,7 +363,7 @@
 			const keys = {
 				ArrowLeft: () => move(middle() - step), ArrowRight: () => move(middle() + step),
 				Home: () => move(0), End: () => move(full),
-				"+": does.in, "=": does.in, "-": does.out, 0: does.reset,
+				"+": does.in, "=": does.in, "-": does.out, 0: does.reset, Enter: inspect,
 			};
 			if (!keys[ev.key] || ev.ctrlKey || ev.metaKey || ev.altKey)
 				return;
@@ -368,53 +373,14 @@
 		axis.addEventListener("focus", () => state.at === null && point(middle()));
 		axis.addEventListener("blur", () => point(null));
 
-		/* ---- evidence ---- */
-
-		const slot = root.querySelector(".slot");
-
-		function close() {
-			const bar = root.querySelector("a.bar[aria-current]");
-			slot.hidden = true;
-			slot.replaceChildren();
-			if (bar) {
-				bar.removeAttribute("aria-current");
-				bar.focus({ preventScroll: true });
-			}
-		}
-
-		function open(bar) {
-			const body = document.getElementById(bar.hash.slice(1));
-			const head = document.createElement("header"), shut = document.createElement("button");
-			const copy = body.cloneNode(true);
-			all(root, "a.bar[aria-current]").forEach((b) => b.removeAttribute("aria-current"));
-			bar.setAttribute("aria-current", "true");
-			copy.removeAttribute("id");
-			head.append(...Array.from(body.parentNode.querySelector("summary").cloneNode(true).childNodes));
-			const title = document.createElement("div");
-			title.append(...head.childNodes);
-			shut.type = "button";
-			shut.textContent = slot.dataset.close;
-			shut.addEventListener("click", close);
-			head.append(title, shut);
-			slot.replaceChildren(head, copy);
-			slot.hidden = false;
-			slot.focus({ preventScroll: true });
-			slot.scrollIntoView({ block: "nearest" });
-		}
-
 		root.addEventListener("click", (ev) => {
-			const bar = ev.target.closest("a.bar");
 			const button = ev.target.closest("button[data-do]");
-			if (bar) {
-				ev.preventDefault();
-				open(bar);
-			}
 			if (button)
 				does[button.dataset.do]();
 		});
-		root.addEventListener("keydown", (ev) => {
-			if (ev.key === "Escape" && !slot.hidden)
-				close();
+		root.addEventListener("reveal", ({ detail: [from, to] }) => {
+			if (to < state.from || from > state.from + state.span)
+				does.reset();
 		});
 
 		/* ---- what is seen ---- */
@@ -468,5 +434,5 @@
 	addEventListener("hashchange", unfold);
 	unfold();
 	/* Paper cannot be unfolded. */
-	addEventListener("beforeprint", () => all(document, "details.evidence, [id$=-expect] > details, section > details").forEach((d) => { d.open = true; }));
+	addEventListener("beforeprint", () => all(document, "[id$=-expect] > details, section > details").forEach((d) => { d.open = true; }));
 })();

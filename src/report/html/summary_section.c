@@ -1,5 +1,5 @@
 /* summary_section.c - above the timeline: verdict, findings and figures; below it: expectations and story. */
-#include "report/html/html.h"
+#include "report/html/proofs.h"
 
 const char *page_verdict_class(enum verdict v)
 {
@@ -37,18 +37,49 @@ static void summary_write_banner(const struct page *p)
 	html_write(
 		p,
 		"<div class=\"banner %s\"><p class=\"verdict\"><span aria-hidden=\"true\">%s</span> %s</p>\n"
-		"<div><p class=\"sentence\">%s</p>\n",
+		"<div><p class=\"sentence\">%s",
 		page_verdict_class(v), verdict_mark(v), page_phrase(p, verdict_title(v)),
 		page_message(p, &p->r->v.sentence));
+	proof_write_link(p, &p->proofs->verdict);
+	html_write(p, "</p>\n");
 	summary_write(p, section_caveats);
 	html_write(p, "</div></div>\n");
+}
+
+/* The item stays open. */
+static void summary_begin_finding(const struct page *p, const struct sentence *s)
+{
+	html_write(p, s->flags & SENTENCE_BAD ? "<li class=\"warn\">%s" : "<li>%s",
+		   page_message(p, &s->text));
+	proof_write_link(p, s);
+}
+
+/* As section_findings(), with links. Details before the first finding belong to the verdict. */
+static void summary_write_findings(const struct page *p)
+{
+	const struct sentences *all = &p->proofs->findings;
+
+	for (size_t i = 0, next; i < all->len; i = next) {
+		html_write(p, i ? "" : "<ul>\n");
+		summary_begin_finding(p, &all->at[i]);
+		for (next = i + 1;
+		     next < all->len &&
+		     all->at[next].flags & ~all->at[i].flags & SENTENCE_DETAIL;
+		     next++) {
+			html_write(p, next == i + 1 ? "\n<ul>\n" : "");
+			summary_begin_finding(p, &all->at[next]);
+			html_write(p, "</li>\n");
+		}
+		html_write(p, next > i + 1 ? "</ul>\n</li>\n" : "</li>\n");
+	}
+	html_write(p, all->len ? "</ul>\n" : "");
 }
 
 void section_verdict(const struct page *p)
 {
 	summary_write_banner(p);
 	html_write(p, "<div class=\"findings\">\n");
-	summary_write(p, section_findings);
+	summary_write_findings(p);
 	html_write(p, "</div>\n");
 	summary_write(p, section_gaps);
 	summary_write(p, section_key_figures);

@@ -1,6 +1,7 @@
 /* timeline.c - the timeline: phases, actions, nodes, controller, ISR, workloads. */
-#include "report/html/html.h"
+#include "report/html/inspector.h"
 #include "report/html/lane.h"
+#include "report/html/proofs.h"
 
 #include "base/mem.h"
 #include "messages/labels.h"
@@ -255,7 +256,7 @@ void section_timeline(const struct page *p)
 	double span = page_seconds(p, p->f->end_ns);
 
 	section_begin(p, "timeline", W(p, TIMELINE));
-	if (span <= 0) {
+	if (!page_has_timeline(p)) {
 		element(p, "p", "warn", W(p, DID_NOT_BEGIN));
 		section_end(p);
 		return;
@@ -270,6 +271,7 @@ void section_timeline(const struct page *p)
 	timeline_write_axis(p, span);
 	timeline_write_row(p, NULL, ROW_PHASES, 0);
 	timeline_write_actions(p);
+	damage_lanes(p);
 	timeline_write_nodes(p);
 	timeline_write_row(p, NULL, ROW_CONTROLLER, 0);
 	timeline_write_row(p, NULL, ROW_MONITORING, 0);
@@ -278,11 +280,12 @@ void section_timeline(const struct page *p)
 	served_lanes(p);
 	html_write(p, "</div>\n");
 	timeline_write_legend(p);
+	inspector_write_panel(p);
+	html_write(p, "</div>\n");
+	element(p, "p", "help", W(p, TIMELINE_HELP));
 	html_write(
 		p,
-		"<div class=\"slot\" hidden role=\"region\" aria-label=\"%s\" data-close=\"%s\" tabindex=\"-1\"></div>\n"
-		"</div>\n",
-		W(p, EVIDENCE), W(p, CLOSE_PANEL));
-	element(p, "p", "help", W(p, TIMELINE_HELP));
+		"<noscript><p class=\"what\">%s <code>kchaos logs</code></p></noscript>\n",
+		W(p, NO_SCRIPT));
 	section_end(p);
 }

@@ -122,6 +122,33 @@ void html_escape(struct strbuf *out, const char *text)
 	}
 }
 
+static bool script_char_is_plain(char c)
+{
+	return c >= ' ' && c <= '~' && c != '"' && c != '\\' && c != '<' && c != '&';
+}
+
+void script_escape(struct strbuf *out, const char *text)
+{
+	for (size_t left = strlen(text), n; left; text += n, left -= n) {
+		uint32_t c;
+
+		for (n = 0; script_char_is_plain(text[n]);)
+			n++;
+		if (n) {
+			strbuf_add(out, text, n);
+			continue;
+		}
+		n = utf8_decode(text, left, &c);
+		if (c == '"' || c == '\\' || c == '\n')
+			strbuf_addf(out, "\\%c", c == '\n' ? 'n' : *text);
+		else if (c < 0xa0 || c == UTF8_BAD)
+			strbuf_addf(out, "\\u%04x",
+				    c == UTF8_BAD ? 0xfffdU : (unsigned)c);
+		else
+			strbuf_add(out, text, n);
+	}
+}
+
 /* In an attribute a line end would be read as a blank. */
 static const char *xml_entity(char c, bool in_attribute)
 {

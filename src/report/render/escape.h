@@ -27,6 +27,9 @@ void report_escape(struct strbuf *out, const char *text);
 /* Between tags, or within the quotes of an attribute. */
 void html_escape(struct strbuf *out, const char *text);
 
+/* Within a string of JSON that stands in a <script> element. */
+void script_escape(struct strbuf *out, const char *text);
+
 /* Between tags. */
 void xml_text(struct strbuf *out, const char *text);
 

@@ -78,22 +78,49 @@ static struct message losses_by_subject(const struct findings *f, bool any_lost)
 			       : all;
 }
 
+/* A request that an application has lost need never have been a record. */
+static enum msg_id losses_title(const struct findings *f, uint64_t lost)
+{
+	uint64_t requests = 0;
+
+	for (struct subject s = {0}; subject_next_of(f, SOURCE_IDS, &s);)
+		requests += s.tally.lost;
+	if (lost ? !requests : !findings_have_source(f, SOURCE_IDS))
+		return MSG_PAGE_LOST;
+	return lost && requests == lost ? MSG_PAGE_REQUESTS_LOST : MSG_PAGE_BOTH_LOST;
+}
+
+/* None, unless the capture proves it. */
+static struct message losses_not_in_kafka(const struct findings *f)
+{
+	struct subject s = subject_of_capture(f);
+
+	if (!s.tally.acked || s.tally.lost || subject_lost_unacknowledged(&s) ||
+	    subject_doubt_code(f, &s, DAMAGE_LOST))
+		return MESSAGE_NONE;
+	return MESSAGE(PAGE_KAFKA_KEPT, message_number(s.tally.acked));
+}
+
 static void key_figure_add_lost(const struct report *r)
 {
 	uint64_t lost = findings_total(r->f, DAMAGE_LOST, NULL);
 	uint64_t duplicated = findings_total(r->f, DAMAGE_DUPLICATED, NULL);
 	struct doubt doubt = findings_total_doubt(r->f, DAMAGE_LOST);
-	struct message note;
+	enum msg_id title = losses_title(r->f, lost);
+	struct message note, kept;
 
 	if (!lost && doubt.code) {
-		key_figure_add(r, MSG_PAGE_LOST, message_text("?"), doubt.text);
+		key_figure_add(r, title, message_text("?"), doubt.text);
 		return;
 	}
 	note = losses_by_subject(r->f, lost > 0);
+	kept = title == MSG_PAGE_REQUESTS_LOST ? losses_not_in_kafka(r->f) : MESSAGE_NONE;
+	if (kept.en)
+		message_append(&note, " · ", kept);
 	if (duplicated)
 		message_append(&note, " · ",
 			       MESSAGE(ARRIVAL_DUPLICATED, message_number(duplicated)));
-	key_figure_add(r, MSG_PAGE_LOST, message_number(lost), note);
+	key_figure_add(r, title, message_number(lost), note);
 	message_release(&doubt.text);
 }
 

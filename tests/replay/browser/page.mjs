@@ -3,7 +3,7 @@
  *
  * Prints TAP. BROWSER_MODULES: the folder that has node_modules; CHROMIUM: the browser. What a page is made of,
  * and roughly how it looks in light, dark and on paper, is held against kept/NAME.json; KCHAOS_ACCEPT=1 writes it.
- * operated:NAME=FILE.html leaves that out, and the checks of accessibility.
+ * operated:NAME=FILE.html leaves that out, and the checks of accessibility. proof:NAME=FILE.html runs PROOFS[NAME].
  */
 import { readFileSync, writeFileSync, existsSync, mkdirSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -45,7 +45,7 @@ async function open(browser, file, options) {
 	page.complaints = [];
 	page.on("console", (m) => page.complaints.push("console: " + m.text()));
 	page.on("pageerror", (e) => page.complaints.push("error: " + e.message));
-	page.on("request", (r) => { if (r.url() !== url) page.complaints.push("request: " + r.url().slice(0, 200)); });
+	page.on("request", (r) => { if (r.url().split("#")[0] !== url) page.complaints.push("request: " + r.url().slice(0, 200)); });
 	await page.goto(url);
 	return page;
 }
@@ -177,8 +177,8 @@ async function evidence(page, good) {
 	good(await slot.isVisible(), "a click opens nothing");
 	good(await bar.getAttribute("aria-current") === "true", "the window is not marked");
 	const id = (await bar.getAttribute("href")).slice(1);
-	const [shown, kept] = await page.evaluate((i) => [document.querySelector(".slot dl").textContent,
-		document.getElementById(i).querySelector("dl").textContent], id);
+	const [shown, kept] = await page.evaluate((i) => [document.querySelector(".slot .detail").textContent,
+		document.getElementById(i).textContent], id);
 	good(shown === kept && shown.length > 50, "not the evidence of that window");
 	await page.keyboard.press("Escape");
 	good(!await slot.isVisible(), "Escape does not close it");
@@ -389,11 +389,142 @@ async function large(browser, name, file) {
 	await check(name + ": axe finds nothing when nothing is found", (good) => accessible(browser, file, "dark", good, "no such thing"));
 }
 
+/* ---- from the verdict to the evidence ---- */
+
+/* It can be read without scrolling. */
+async function inSight(page, good, where, hasText) {
+	const found = page.locator(".slot " + where, { hasText }).first();
+	good(await found.count() && await found.evaluate((el) => {
+		const box = el.getBoundingClientRect();
+		return el.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
+	}), `not in sight in ${where}: ${hasText}`);
+}
+
+const PROOFS = {
+	"spring-bugs": {
+		async "the verdict leads to the refused send"(page, good) {
+			await page.click(".banner .proof");
+			await inSight(page, good, ".history li", /app: .*Exception thrown when sending.*00573/);
+			await inSight(page, good, ".history li", "missing in topic orders");
+			await inSight(page, good, ".line", "RecordTooLargeException");
+			await page.click('[data-tab="errors"]');
+			await inSight(page, good, "tr", /producer-1.*TOO_LARGE/);
+		},
+		async "the second finding leads to the retries that ran out"(page, good) {
+			await page.locator(".findings .proof").nth(1).click();
+			await inSight(page, good, ".history li", "found in topic orders");
+			await inSight(page, good, ".line", /exhausted for orders-\d@\d+/);
+		},
+		async "the requests are lost, not Kafka's records"(page, good) {
+			const counts = await page.locator(".lane.damage", { hasText: "lost" }).locator(".bar").allTextContents();
+			good(counts.reduce((n, c) => n + +c, 0) === 32, "on the timeline: " + counts);
+			good(/accepted requests lost32.*Kafka lost 0 of 722/.test(await page.textContent(".figures")), "the tile blames Kafka");
+		},
+		async "keys open a stalled bar, with the application's topic"(page, good) {
+			await page.locator(".lane.served", { hasText: "stalled" }).locator('.bar[tabindex="0"]').first().focus();
+			for (let i = 0; i < 9 && !/stalled/.test(await page.textContent(":focus")); i++)
+				await page.keyboard.press("ArrowRight");
+			await page.keyboard.press("Enter");
+			await inSight(page, good, ".title", "stalled");
+			await page.press('[data-tab="leaders"]', "Enter");
+			await inSight(page, good, "tr", /orders\/\d.*kafka\d/);
+		},
+		async "a dragged time has new lines first, a filter and a link"(page, good) {
+			await drag(page, 0.05, 0.95);
+			await inSight(page, good, ".part", "Did not occur before");
+			await page.fill(".slot input", "thrown SENDING -00574");
+			await page.selectOption(".slot select", "app");
+			await inSight(page, good, ".line", /LoggingProducerListener.*×\d\d/);
+			const shown = await page.textContent(".slot"), other = await page.context().newPage();
+			await other.goto(page.url());
+			good(await other.textContent(".slot") === shown, "the link shows something else: " + page.url());
+			await other.click(".line summary");
+			const each = await other.textContent(".each");
+			good(/07:40:01\.\d+ UTC/.test(each) && each.includes("00575") && !each.includes("00574"), "unfolded: " + each.slice(0, 500));
+			await page.goBack();
+			await page.locator(".slot").waitFor({ state: "hidden" });
+		},
+	},
+	"design-dual-write": {
+		async "the verdict leads to a request in one place only"(page, good) {
+			await page.click(".banner .proof");
+			for (const step of ["HTTP_500", "found in table orders", "missing in topic orders"])
+				await inSight(page, good, ".history li", step);
+		},
+		async "leaders are marked as stale while all brokers are down"(page, good) {
+			await page.locator(".phase", { hasText: "all brokers die" }).click();
+			await page.click('[data-tab="leaders"]');
+			await inSight(page, good, ".doubt", "no broker responds");
+			await inSight(page, good, "tr.stale", "kafka");
+			good(await page.locator(".moved", { hasText: "kafka1" }).count() === 0, "the old metadata of a returning broker counts");
+		},
+	},
+	"live-planted-loss": {
+		async "the verdict leads to the truncation and the new leader"(page, good) {
+			await page.click(".banner .proof");
+			await inSight(page, good, ".history li", /kafka3: .*Truncating to offset 305/);
+			await page.click('[data-tab="leaders"]');
+			await inSight(page, good, "tr", /fragile\/0.*kafka3/);
+			await inSight(page, good, ".moved", "kafka1");
+			good(await page.textContent(".harm") === "194", "the loss is not on the timeline");
+		},
+	},
+	"kafkajs-bugs": {
+		async "a crash leads to its last error"(page, good) {
+			await page.locator(".findings li", { hasText: "worker exited" }).locator(".proof").first().click();
+			await inSight(page, good, ".line", /worker.*fetch failed/);
+		},
+	},
+	markup: {
+		async "log lines stay text, in the second run of a Russian page"(page, good) {
+			await page.goto(page.url() + "#r2-timeline&t=0,99&q=planted+script&order=time&tab=constructor&bar=-1");
+			await page.waitForSelector("#r2 .line");
+			for (const n of [1, 2])
+				good((await page.textContent("#r2 .pane")).includes(`planted ~${n}  </script><!-- <b id="planted">&amp;\\ я `), "line " + n + " is changed");
+			good(await page.locator("#planted, #r1 .slot:visible").count() === 0, "it became markup, or the first run shows it");
+		},
+	},
+};
+
+async function proofLooks(browser, name, file, good) {
+	for (const [colorScheme, width] of [["light", 1280], ["dark", 390], ...shots ? [["dark", 1280], ["light", 390]] : []]) {
+		const page = await open(browser, file, { colorScheme, viewport: { width, height: 900 } });
+		await page.click(".banner .proof");
+		await page.evaluate(axe);
+		for (const tab of ["logs", "leaders", "errors"]) {
+			await page.click(`[data-tab="${tab}"]`);
+			if (shots)
+				await page.screenshot({ path: join(shots, `${name}-${tab}-${colorScheme}-${width}.png`) });
+			const got = await page.evaluate(() => window.axe.run(".slot", { resultTypes: ["violations"] }));
+			got.violations.forEach((v) => good(false, `${tab}: ${v.id}: ${v.nodes[0].html}`));
+			good(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), tab + " is wider than " + width);
+		}
+		await page.context().close();
+	}
+}
+
+async function proofs(browser, name, file) {
+	for (const [what, test] of Object.entries(PROOFS[name])) {
+		const page = await open(browser, file);
+		await check(name + ": " + what, async (good) => {
+			await test(page, good);
+			good(page.complaints.length === 0, page.complaints.join("\n"));
+		});
+		await page.context().close();
+	}
+	if (name === "spring-bugs")
+		await check(name + ": the panel fits wide and narrow, and axe finds nothing", (good) => proofLooks(browser, name, file, good));
+}
+
 /* ---- all of it ---- */
 
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ["--no-sandbox", "--disable-gpu"] });
 for (const pair of process.argv.slice(2)) {
-	const [, onlyOperated, name, path] = /^(operated:)?(.*?)=(.*)$/.exec(pair), file = resolve(path);
+	const [, onlyOperated, isProof, name, path] = /^(operated:)?(proof:)?(.*?)=(.*)$/.exec(pair), file = resolve(path);
+	if (isProof) {
+		await proofs(browser, name, file);
+		continue;
+	}
 	if (name === "several") {
 		await check(name + ": side by side, axe finds nothing", (good) => accessible(browser, file, "light", good));
 		continue;

@@ -24,6 +24,15 @@ if [ ${#runs[@]} = 0 ]; then
 			pages+=("operated:$name=$kept/reports/$name/en.html")
 		fi
 	done
+	for name in spring-bugs design-dual-write live-planted-loss kafkajs-bugs; do
+		pages+=("proof:$name=$kept/reports/$name/en.html")
+	done
+	cp -r "$kept/runs/live-planted-loss" "$scratch/markup"
+	printf '+20.000000000 out planted ~%s  </script><!-- <b id="planted">&amp;\\ я \377\n' 1 2 >>"$scratch/markup/logs/kafka1.log"
+	"$KCHAOS" report "$kept/runs/crash" "$scratch/markup" --lang ru -o "$scratch/markup.html"
+	pages+=("proof:markup=$scratch/markup.html")
+	large_pages=$(find "$kept/reports" -name en.html -size +2047k)
+	[ -z "$large_pages" ] || { echo "not ok - pages of 2 MiB or more: $large_pages"; exit 1; }
 	if [ -n "${SCALE:-}" ]; then
 		"$SCALE" 30 1000 50 3 "$scratch/large" >"$scratch/scale.log" || { cat "$scratch/scale.log"; exit 1; }
 		large=$scratch/large

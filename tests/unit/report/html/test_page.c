@@ -462,6 +462,72 @@ START_TEST(an_action_on_another_service_has_its_name_on_the_page)
 }
 END_TEST
 
+/* The first phase begins at 5 s, and the fault at 25 s. Caller frees k.run.dir. */
+static void with_log(const char *lines)
+{
+	struct err e = {0};
+	char *path;
+
+	k.run.dir = scratch_dir();
+	k.actions[0].is_fault = true;
+	path = path_join(k.run.dir, "kchaos.log");
+	ck_assert_int_eq(file_write_atomic(path, lines, strlen(lines), &e), 0);
+	free(path);
+}
+
+START_TEST(log_lines_stay_text)
+{
+	with_log("+30.000s warn " HOSTILE " <!-- \\ \xff\n");
+	has("warn \\u003cscript>alert(1)\\u003c/script>\\\"\\u0026' \\u003c!-- \\\\");
+	has_not("\xff");
+	is_whole(page());
+	free(k.run.dir);
+	k.run.dir = NULL;
+}
+END_TEST
+
+START_TEST(lines_are_new_unless_their_shape_came_before_the_fault)
+{
+	with_log(
+		"+6.000s info sent 1 record\n+30.000s info sent 22 record\n+31.000s error it broke\n");
+	has("[\"kchaos\",0,0,0,\"info sent 1 record\"]");
+	has("[25000,1,1,\"~2 22 ~1\"]");
+	has("[\"kchaos\",0,2,1,\"error it broke\"]");
+	has("\"omitted\":[]");
+	free(k.run.dir);
+	k.run.dir = NULL;
+}
+END_TEST
+
+START_TEST(a_flood_of_lines_gives_way_to_a_rare_one)
+{
+	struct strbuf lines = STRBUF_INIT;
+
+	for (int i = 0; i < 8000; i++)
+		strbuf_addf(&lines, "+%d.000s error again %0400d\n", 5 + i / 100, i);
+	strbuf_addstr(&lines, "+84.500s info only once\n");
+	with_log(lines.buf);
+	has("info only once");
+	ck_assert_ptr_nonnull(strstr(text.buf, "\"omitted\":[["));
+	ck_assert_uint_lt(text.len, 1300000);
+	strbuf_release(&lines);
+	free(k.run.dir);
+	k.run.dir = NULL;
+}
+END_TEST
+
+START_TEST(losses_are_on_the_timeline_but_not_allowed_rejections)
+{
+	struct damaged_records damaged[] = {{"lost", 0, 194, {SEC(8), SEC(12)}, {0}},
+					    {"rejected", 0, 7, {SEC(8), SEC(12)}, {0}}};
+
+	k.f.damaged = (struct damaged_list){damaged, ARRAY_LEN(damaged)};
+	has("class=\"bar harm\" style=\"--a:3.000;--b:7.000\" title=\"194: ");
+	ck_assert_uint_eq(count(page(), "\"lane damage\""), 1);
+	k.f.damaged = (struct damaged_list){0};
+}
+END_TEST
+
 static Suite *page_suite(void)
 {
 	Suite *s = suite_create("report/html/page");
@@ -487,6 +553,10 @@ static Suite *page_suite(void)
 	tcase_add_test(c, russian_has_its_own_words);
 	tcase_add_test(c, an_action_on_another_service_has_its_name_on_the_page);
 	tcase_add_test(c, the_scenario_is_shown_as_it_was_read);
+	tcase_add_test(c, log_lines_stay_text);
+	tcase_add_test(c, lines_are_new_unless_their_shape_came_before_the_fault);
+	tcase_add_test(c, a_flood_of_lines_gives_way_to_a_rare_one);
+	tcase_add_test(c, losses_are_on_the_timeline_but_not_allowed_rejections);
 	suite_add_tcase(s, c);
 	return s;
 }
