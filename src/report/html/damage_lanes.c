@@ -66,8 +66,9 @@ static size_t damage_add_bar(const struct page *p, struct lane *l,
 	size_t len = 1;
 	struct bar *b;
 
-	for (; len < n && d[len].when.from_ns <=
-				  ns_max(s.from_ns + label_ns, s.to_ns + label_ns / 4);
+	for (; len < n && ns_min(d[len].when.from_ns, f->end_ns) <=
+				  ns_max(ns_max(s.from_ns, f->begin_ns) + label_ns,
+					 s.to_ns + label_ns / 4);
 	     len++) {
 		count += d[len].count;
 		s.to_ns = ns_max(s.to_ns, d[len].when.to_ns);

@@ -163,8 +163,8 @@ async function keys(page, good) {
 
 /* An outage is several bars if it is partial at first; a sliver lies under its neighbour. */
 async function widestOutage(page) {
-	const widths = await page.locator("a.bar").evaluateAll((all) => all.map((b) => b.offsetWidth));
-	return page.locator("a.bar").nth(Math.max(0, widths.indexOf(Math.max(...widths))));
+	const widths = await page.locator(".served a.bar").evaluateAll((all) => all.map((b) => b.offsetWidth));
+	return page.locator(".served a.bar").nth(Math.max(0, widths.indexOf(Math.max(...widths))));
 }
 
 async function evidence(page, good) {
@@ -177,8 +177,8 @@ async function evidence(page, good) {
 	good(await slot.isVisible(), "a click opens nothing");
 	good(await bar.getAttribute("aria-current") === "true", "the window is not marked");
 	const id = (await bar.getAttribute("href")).slice(1);
-	const [shown, kept] = await page.evaluate((i) => [document.querySelector(".slot .detail").textContent,
-		document.getElementById(i).textContent], id);
+	const [shown, kept] = await page.evaluate((i) => [document.querySelector(".slot dl").textContent,
+		document.getElementById(i).querySelector("dl").textContent], id);
 	good(shown === kept && shown.length > 50, "not the evidence of that window");
 	await page.keyboard.press("Escape");
 	good(!await slot.isVisible(), "Escape does not close it");
@@ -216,7 +216,7 @@ async function withoutScript(browser, file, good) {
 async function accessible(browser, file, scheme, good, searched) {
 	const page = await open(browser, file, { colorScheme: scheme });
 	await page.evaluate(() => document.querySelectorAll("details.group").forEach((d) => { d.open = true; }));
-	if (await page.locator("a.bar").count())
+	if (await page.locator(".served a.bar").count())
 		await (await widestOutage(page)).click();
 	await page.evaluate(() => document.querySelectorAll("details").forEach((d) => { d.open = true; }));
 	if (searched)
@@ -467,6 +467,9 @@ const PROOFS = {
 			await inSight(page, good, "tr", /fragile\/0.*kafka3/);
 			await inSight(page, good, ".moved", "kafka1");
 			good(await page.textContent(".harm") === "194", "the loss is not on the timeline");
+			await page.keyboard.press("Escape");
+			await page.click(".harm");
+			await inSight(page, good, ".history li", "missing in fragile/0");
 		},
 	},
 	"kafkajs-bugs": {
