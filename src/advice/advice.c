@@ -161,6 +161,7 @@ static void next_step_release(struct next_step *step)
 		free(step->changes[i].value);
 		free(step->changes[i].advised);
 	}
+	text_list_release(&step->sets);
 	message_release(&step->text);
 }
 

@@ -58,6 +58,8 @@ struct next_step {
 	/* The setting that decides, and one that must change with it. */
 	struct advised_setting changes[2];
 	size_t n_changes;
+	/* The values of `--set` that make the change together; none: it cannot be made so. */
+	struct text_list sets;
 	/* How long the wait would be by the rules; -1: it is not about a time. */
 	int64_t least_ns, most_ns;
 	struct message text;

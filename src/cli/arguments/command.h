@@ -29,6 +29,12 @@
 	X(RETRY, "retry", 0, "N",                                                                             \
 	  "repeat, at most N times, a run that a busy machine or a missed query spoilt")                      \
 	X(OUT, "out", 'o', "PATH", "where the results are written")                                           \
+	X(SET, "set", 0, "NAME=VALUE",                                                                        \
+	  "change a Kafka setting, a variable or the image")                                                  \
+	X(VARY, "vary", 0, "NAME=A,B", "run with each of these values, and compare")                          \
+	X(REPEAT, "repeat", 0, "N", "run N times, and show the spread")                                       \
+	X(TRY_FIXES, "try-fixes", 0, "TIME",                                                                  \
+	  "after a FAIL, try fixes for at most this time")                                                    \
 	X(SEED, "seed", 0, "N", "seed of random choices, instead of the scenario's")                          \
 	X(PROJECT, "project", 'p', "NAME", "Compose project name of the cluster")                             \
 	X(HOSTS, "hosts", 0, "FILE",                                                                          \
@@ -159,8 +165,8 @@ struct cli {
 	size_t n_args;
 	/* the last ones of them, which follow "--" */
 	size_t n_after_dashes;
-	/* each value of --arrives, --header, --program and --setup */
-	struct text_list arrives, headers, programs, setup;
+	/* each value of --arrives, --header, --program, --setup, --set and --vary */
+	struct text_list arrives, headers, programs, setup, sets, varied;
 	/* `value` of a list that was given in several parts */
 	char *joined[OPTION_COUNT];
 	struct text_list more_compose; /* the values of --compose after the first */

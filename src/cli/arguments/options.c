@@ -47,18 +47,26 @@ static const char *cli_join_option(struct cli *cli, size_t option, const char *v
 	return cli->joined[option] = both;
 }
 
+/* Of an option that keeps each of its values; else NULL. */
+static struct text_list *cli_values_of(struct cli *cli, size_t option)
+{
+	switch (option) {
+	case OPTION_ARRIVES: return &cli->arrives;
+	case OPTION_HEADER: return &cli->headers;
+	case OPTION_SETUP: return &cli->setup;
+	case OPTION_PROGRAM: return &cli->programs;
+	case OPTION_SET: return &cli->sets;
+	case OPTION_VARY: return &cli->varied;
+	default: return NULL;
+	}
+}
+
 int cli_add_option(struct cli *cli, size_t option, const char *value, struct err *e)
 {
 	const char *before = cli->value[option];
 
-	if (option == OPTION_ARRIVES) {
-		text_list_add(&cli->arrives, value);
-	} else if (option == OPTION_HEADER) {
-		text_list_add(&cli->headers, value);
-	} else if (option == OPTION_SETUP) {
-		text_list_add(&cli->setup, value);
-	} else if (option == OPTION_PROGRAM) {
-		text_list_add(&cli->programs, value);
+	if (cli_values_of(cli, option)) {
+		text_list_add(cli_values_of(cli, option), value);
 	} else if (before && option == OPTION_COMPOSE) {
 		text_list_add(&cli->more_compose, value);
 		value = before;
@@ -119,6 +127,8 @@ void cli_release(struct cli *cli)
 	text_list_release(&cli->headers);
 	text_list_release(&cli->programs);
 	text_list_release(&cli->setup);
+	text_list_release(&cli->sets);
+	text_list_release(&cli->varied);
 	text_list_release(&cli->keys);
 	text_list_release(&cli->key_values);
 	*cli = (struct cli){0};

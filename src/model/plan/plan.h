@@ -380,6 +380,8 @@ struct plan {
 	/* options of the command line that replace values of the scenario: " --compose x --image
 	 * y"; or NULL */
 	char *options;
+	/* The values of `--set` as they were given, with secrets masked. */
+	struct text_list sets;
 	/* another cluster in the place of the Compose file's Kafka */
 	struct replace_plan replace;
 	struct external_plan external;
