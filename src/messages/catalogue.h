@@ -38,6 +38,7 @@
 #include "messages/programs.h"
 #include "messages/replacement.h"
 #include "messages/screen.h"
+#include "messages/series.h"
 #include "messages/story.h"
 #include "messages/timeline.h"
 #include "messages/verdict.h"
@@ -52,6 +53,7 @@
 	ARRIVAL_PHRASES(X)     \
 	ANSWER_PHRASES(X)      \
 	REPLACEMENT_PHRASES(X) \
+	SERIES_PHRASES(X)      \
 	SHORT_PHRASES(X)       \
 	STORY_PHRASES(X)       \
 	CAPTURE_PHRASES(X)     \

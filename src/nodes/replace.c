@@ -11,7 +11,7 @@
 
 /* The last Kafka that speaks to clients from before 2.1, and the one of the shipped clusters. */
 #define IMAGE_FOR_OLD "apache/kafka:3.9.1"
-#define IMAGE_FOR_NEW "apache/kafka:4.3.1"
+#define IMAGE_FOR_NEW NEWEST_KAFKA_IMAGE
 
 /* ---- brokers that cannot be replaced ---- */
 

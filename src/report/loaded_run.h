@@ -11,6 +11,8 @@
 #include "model/cluster/description.h"
 #include "predict/check/forecast_check.h"
 
+struct tree;
+
 struct loaded_run {
 	char *dir; /* as it was named, without a slash at its end */
 	struct run run;
@@ -49,6 +51,9 @@ struct report_request {
 	bool names_files;
 	/* the output file; other files of the report are written beside it; NULL: standard output */
 	const char *file;
+	/* Of the write-up: adds its blocks instead of those of each run; or NULL. */
+	void (*write_body)(const struct report_request *t, struct tree *out);
+	const void *body_arg;
 };
 
 /* Appends the report. -1: an error, such as a missing program (kind ERR_ENVIRONMENT). Unless documented otherwise, the same runs give the same bytes. */

@@ -3,6 +3,7 @@
 #include "cli/arguments/command.h"
 #include "cli/open/latest_runs.h"
 #include "cli/output/live.h"
+#include "cli/output/series_output.h"
 #include "report/compare/compare.h"
 
 #include <stdio.h>
@@ -27,12 +28,35 @@ static int cmd_compare_print(const struct cli *cli, const struct loaded_run *run
 	return worse && cli->count[OPTION_REGRESSION] ? EXIT_WORSE : 0;
 }
 
+static int cmd_compare_series(const struct cli *cli, struct err *e)
+{
+	struct run_series s;
+	int rc;
+
+	if (cli->count[OPTION_JSON])
+		return err_set(e, CODE_OPTIONS_TOGETHER,
+			       "'--json' compares single runs: name those in '%s'",
+			       cli->args[0]);
+	run_series_open(&s, cli->args[0], cli_rigour(cli));
+	rc = cli->count[OPTION_REGRESSION] && run_series_is_worse(&s) ? EXIT_WORSE : 0;
+	if (s.len)
+		series_print(&s);
+	else
+		rc = err_set(e, CODE_ARGUMENTS,
+			     "no run of the series '%s' has finished; run it again",
+			     cli->args[0]);
+	run_series_close(&s);
+	return rc;
+}
+
 int command_compare(const struct cli *cli, struct err *e)
 {
 	struct loaded_run *runs;
 	struct text_list dirs;
 	int rc;
 
+	if (cli->n_args == 1 && dir_has_series(cli->args[0]))
+		return cmd_compare_series(cli, e);
 	if (cli->n_args == 1)
 		return err_set(
 			e, CODE_ARGUMENTS,

@@ -14,30 +14,13 @@
 #include "cli/output/run_document.h"
 #include "cli/output/verdict.h"
 #include "cli/process/crash_recovery.h"
+#include "cli/process/experiments.h"
 #include "cli/process/retry.h"
 #include "kafka/oauth/renewal.h"
 #include "record/writer.h"
 #include "run/run.h"
 
 #include <inttypes.h>
-
-/* runs/NAME-20261122T041000Z, numbered when that exists. Caller frees. */
-static char *fresh_dir(const char *name)
-{
-	time_t now = time(NULL);
-	struct tm tm;
-	char stamp[32];
-	char *dir;
-
-	(void)gmtime_r(&now, &tm);
-	(void)strftime(stamp, sizeof(stamp), "%Y%m%dT%H%M%SZ", &tm);
-	dir = xasprintf("runs/%s-%s", name, stamp);
-	for (int i = 2; file_exists(dir); i++) {
-		free(dir);
-		dir = xasprintf("runs/%s-%s-%d", name, stamp, i);
-	}
-	return dir;
-}
 
 /* To be called before any thread is created. A run without a watchdog works, but is not cleaned up if it is
  * killed. */
@@ -184,9 +167,7 @@ static int cmd_run_prepare(const struct cli *cli, struct plan *plan, struct atte
 		if (cli_apply_seed(cli, &plan->seed, e) < 0)
 			return -1;
 		a->seed = plan->seed;
-		a->dir = cli->value[OPTION_OUT] && !run_document_is_wanted(cli)
-				 ? xstrdup(cli->value[OPTION_OUT])
-				 : fresh_dir(plan->name);
+		a->dir = run_dir_of_options(cli, plan->name);
 	}
 	plan->seed = a->seed;
 	return record_make_dir(a->dir, e);
@@ -232,6 +213,10 @@ int command_run(const struct cli *cli, struct err *e)
 	if (retry_of_option(cli, &a.most_repeats, e) < 0 ||
 	    run_document_check(cli, e) < 0)
 		return -1;
+	if (cli->count[OPTION_TRY_FIXES])
+		return experiment_try_fixes(cli, e);
+	if (cli->count[OPTION_VARY] || cli->count[OPTION_REPEAT])
+		return experiment_run_series(cli, e);
 	a.watchdog = start_watchdog();
 	for (; rc == 0 && again; a.repeats++) {
 		rc = cmd_run_attempt(cli, &a, e);

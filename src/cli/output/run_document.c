@@ -1,8 +1,12 @@
 #include "cli/output/run_document.h"
 
+#include "base/file.h"
+#include "base/mem.h"
 #include "base/word_list.h"
 #include "cli/output/formats.h"
 #include "report/document/converter.h"
+
+#include <time.h>
 
 bool run_document_is_wanted(const struct cli *cli)
 {
@@ -46,4 +50,29 @@ int run_document_write(const struct cli *cli, const char *dir, struct err *e)
 	if (!cli->count[OPTION_QUIET] && !cli->count[OPTION_JSON])
 		(void)printf("wrote %s\n", t.file);
 	return 0;
+}
+
+/* runs/NAME-20261122T041000Z, numbered when that exists. Caller frees. */
+static char *fresh_dir(const char *name)
+{
+	time_t now = time(NULL);
+	struct tm tm;
+	char stamp[32];
+	char *dir;
+
+	(void)gmtime_r(&now, &tm);
+	(void)strftime(stamp, sizeof(stamp), "%Y%m%dT%H%M%SZ", &tm);
+	dir = xasprintf("runs/%s-%s", name, stamp);
+	for (int i = 2; file_exists(dir); i++) {
+		free(dir);
+		dir = xasprintf("runs/%s-%s-%d", name, stamp, i);
+	}
+	return dir;
+}
+
+char *run_dir_of_options(const struct cli *cli, const char *name)
+{
+	return cli->value[OPTION_OUT] && !run_document_is_wanted(cli)
+		       ? xstrdup(cli->value[OPTION_OUT])
+		       : fresh_dir(name);
 }

@@ -10,4 +10,7 @@ bool run_document_is_wanted(const struct cli *cli);
 int run_document_check(const struct cli *cli, struct err *e);
 int run_document_write(const struct cli *cli, const char *dir, struct err *e);
 
+/* That of -o, unless it names a write-up; else a new one in runs/. Caller frees. */
+char *run_dir_of_options(const struct cli *cli, const char *name);
+
 #endif

@@ -5,16 +5,10 @@
 #include "base/file.h"
 #include "base/format.h"
 #include "base/mem.h"
-#include "base/os.h"
+#include "cli/process/series_runner.h"
 #include "fault/journal.h"
 #include "predict/check/forecast_check.h"
 #include "report/loaded_run.h"
-
-#include <errno.h>
-#include <fcntl.h>
-#include <signal.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 /* ---- directories ---- */
 
@@ -156,86 +150,19 @@ void sweep_runs_read(const struct sweep_runs *s)
 
 /* ---- one run ---- */
 
-/* Those that a shell or nohup has set to be ignored stay ignored. */
-static void sweep_fill_ending_signals(sigset_t *set)
-{
-	static const int ending[] = {SIGINT, SIGTERM, SIGHUP};
-	struct sigaction now;
-
-	(void)sigemptyset(set);
-	for (size_t i = 0; i < ARRAY_LEN(ending); i++)
-		if (sigaction(ending[i], NULL, &now) == 0 && now.sa_handler != SIG_IGN)
-			(void)sigaddset(set, ending[i]);
-	(void)sigaddset(set, SIGCHLD);
-}
-
-/* The table is the only result on standard output. On a terminal the run has its live display. */
-static NORETURN void sweep_run_in_child(const struct cli *cli, const char *scenario,
-					const char *dir)
-{
-	struct cli run = {.args = &scenario, .n_args = 1};
-	int nothing = open("/dev/null", O_WRONLY);
-	struct err e = {0};
-	int code;
-
-	if (nothing >= 0)
-		(void)dup2(nothing, STDOUT_FILENO);
-	run.count[OPTION_OUT] = 1;
-	run.value[OPTION_OUT] = dir;
-	run.count[OPTION_PROJECT] = cli->count[OPTION_PROJECT];
-	run.value[OPTION_PROJECT] = cli->value[OPTION_PROJECT];
-	run.count[OPTION_NODES] = cli->count[OPTION_NODES];
-	run.value[OPTION_NODES] = cli->value[OPTION_NODES];
-	run.count[OPTION_KAFKA] = cli->count[OPTION_KAFKA];
-	run.value[OPTION_KAFKA] = cli->value[OPTION_KAFKA];
-	run.count[OPTION_NO_CPU_PRIORITY] = cli->count[OPTION_NO_CPU_PRIORITY];
-	run.count[OPTION_DATA] = cli->count[OPTION_DATA];
-	run.value[OPTION_DATA] = cli->value[OPTION_DATA];
-	run.count[OPTION_QUIET] = cli->count[OPTION_QUIET] || !isatty(STDERR_FILENO);
-	code = command_run(&run, &e);
-	if (code < 0)
-		cli_print_error(&e);
-	(void)fflush(NULL);
-	_exit(code < 0 ? 3 : code);
-}
-
-/* A signal goes to the run, which ends in order; it has a process group of its own, so that Ctrl-C does not reach it
- * twice. */
-static int sweep_wait_for_run(pid_t child, const sigset_t *set, bool *interrupted)
-{
-	siginfo_t info;
-	int status;
-
-	while (waitpid(child, &status, WNOHANG) == 0)
-		if (os_wait_signal(set, &info) > 0 && info.si_signo != SIGCHLD) {
-			*interrupted = true;
-			(void)kill(child, info.si_signo);
-		}
-	return WIFEXITED(status) ? WEXITSTATUS(status) : 3;
-}
-
 static int sweep_fork_run(const struct cli *cli, const char *scenario, const char *dir,
-			  bool *interrupted, struct err *e)
+			  struct series_runner *runner, struct err *e)
 {
-	sigset_t set, before;
-	pid_t child;
-	int code = -1;
+	static const enum option passed_on[] = {OPTION_PROJECT, OPTION_NODES,
+						OPTION_KAFKA, OPTION_NO_CPU_PRIORITY,
+						OPTION_DATA};
+	struct cli run = {.args = &scenario, .n_args = 1};
 
-	(void)fflush(NULL);
-	sweep_fill_ending_signals(&set);
-	(void)pthread_sigmask(SIG_BLOCK, &set, &before);
-	child = fork();
-	if (child == 0) {
-		(void)setpgid(0, 0);
-		(void)pthread_sigmask(SIG_SETMASK, &before, NULL);
-		sweep_run_in_child(cli, scenario, dir);
+	for (size_t i = 0; i < ARRAY_LEN(passed_on); i++) {
+		run.count[passed_on[i]] = cli->count[passed_on[i]];
+		run.value[passed_on[i]] = cli->value[passed_on[i]];
 	}
-	if (child > 0)
-		code = sweep_wait_for_run(child, &set, interrupted);
-	else
-		err_set_errno(e, CODE_NO_RESOURCE, "cannot start a process for the run");
-	(void)pthread_sigmask(SIG_SETMASK, &before, NULL);
-	return code;
+	return series_run(runner, &run, (struct series_turn){.dir = dir}, e);
 }
 
 /* A run without a result is renamed, not removed, because its files show the reason. */
@@ -275,7 +202,7 @@ static int sweep_write_scenario(const struct sweep_runs *s, size_t cluster, size
 
 /* The exit code of the run, or -1. */
 static int sweep_run_one(const struct sweep_runs *s, size_t cluster, size_t fault,
-			 bool *interrupted, struct err *e)
+			 struct series_runner *runner, struct err *e)
 {
 	char *dir = sweep_run_dir(s, cluster, fault);
 	char *scenario = xasprintf("%s.yaml", dir);
@@ -284,7 +211,7 @@ static int sweep_run_one(const struct sweep_runs *s, size_t cluster, size_t faul
 	if (code == 0)
 		code = sweep_write_scenario(s, cluster, fault, scenario, e);
 	if (code == 0)
-		code = sweep_fork_run(s->cli, scenario, dir, interrupted, e);
+		code = sweep_fork_run(s->cli, scenario, dir, runner, e);
 	if (code >= 0)
 		sweep_read_result(s, cluster, fault);
 	free(scenario);
@@ -297,13 +224,6 @@ static int sweep_run_one(const struct sweep_runs *s, size_t cluster, size_t faul
 /* Until one has taken place: start, 5 s before the failure, 45 s with it, reading back, removal. */
 #define USUAL_RUN_NS (90 * NS_PER_S)
 
-struct sweep_progress {
-	struct clock clock;
-	size_t done, all;
-	size_t without_result, failed_in_turn;
-	bool interrupted;
-};
-
 static bool sweep_is_due(const struct sweep_runs *s, size_t cluster, size_t fault)
 {
 	const struct sweep *c = &s->table->clusters[cluster];
@@ -311,20 +231,6 @@ static bool sweep_is_due(const struct sweep_runs *s, size_t cluster, size_t faul
 	return sweep_shows(s->table, fault) &&
 	       sweep_faults[fault].brokers <= c->brokers &&
 	       c->results[fault].state != SWEEP_MEASURED;
-}
-
-static void sweep_print_begin(const struct sweep_runs *s, const struct sweep_progress *p,
-			      size_t cluster, size_t fault)
-{
-	int64_t each_ns = p->done ? clock_now(&p->clock) / (int64_t)p->done
-				  : USUAL_RUN_NS;
-	int64_t left_ns = each_ns * (int64_t)(p->all - p->done);
-
-	if (!s->cli->count[OPTION_QUIET])
-		(void)fprintf(stderr, "run %zu of %zu, about %lld min left: %s, %s\n",
-			      p->done + 1, p->all,
-			      (long long)((left_ns + 30 * NS_PER_S) / (60 * NS_PER_S)),
-			      s->table->clusters[cluster].name, sweep_faults[fault].name);
 }
 
 static void sweep_print_end(const struct sweep_runs *s, size_t cluster, size_t fault)
@@ -346,29 +252,20 @@ static void sweep_print_end(const struct sweep_runs *s, size_t cluster, size_t f
 	strbuf_release(&text);
 }
 
-/* What makes two runs fail in turn will make the next one fail, too. */
-enum { FAILURES_IN_TURN = 2, EXIT_OF_A_VERDICT_MAX = 1, EXIT_INCONCLUSIVE = 4 };
-
-static int sweep_step(const struct sweep_runs *s, struct sweep_progress *p,
+static int sweep_step(const struct sweep_runs *s, struct series_runner *runner,
 		      size_t cluster, size_t fault, struct err *e)
 {
 	const char *name = s->table->clusters[cluster].name;
-	int code;
 
-	sweep_print_begin(s, p, cluster, fault);
-	code = sweep_run_one(s, cluster, fault, &p->interrupted, e);
-	if (code < 0)
+	series_announce(runner, "%s, %s", name, sweep_faults[fault].name);
+	if (sweep_run_one(s, cluster, fault, runner, e) < 0)
 		return -1;
-	if (p->interrupted)
+	if (runner->is_interrupted)
 		return err_set(e, CODE_INTERRUPTED,
 			       "interrupted in %s, %s; the same command continues there",
 			       name, sweep_faults[fault].name);
 	sweep_print_end(s, cluster, fault);
-	p->done++;
-	p->without_result += sweep_is_due(s, cluster, fault);
-	if (code <= EXIT_OF_A_VERDICT_MAX || code == EXIT_INCONCLUSIVE)
-		p->failed_in_turn = 0;
-	else if (++p->failed_in_turn == FAILURES_IN_TURN)
+	if (series_is_stuck(runner))
 		return err_set(
 			e, CODE_ENVIRONMENT,
 			"two runs in turn failed, the last one in %s, %s, for the reason above; "
@@ -377,24 +274,33 @@ static int sweep_step(const struct sweep_runs *s, struct sweep_progress *p,
 	return 0;
 }
 
-static int sweep_run_due(const struct sweep_runs *s, struct err *e)
+static size_t sweep_count_due(const struct sweep_runs *s)
 {
-	struct sweep_progress p = {.done = 0};
-	int rc = 0;
+	size_t n = 0;
 
-	clock_start(&p.clock);
 	for (size_t i = 0; i < s->table->n; i++)
 		for (size_t f = 0; f < sweep_fault_count(); f++)
-			p.all += sweep_is_due(s, i, f);
+			n += sweep_is_due(s, i, f);
+	return n;
+}
+
+static int sweep_run_due(const struct sweep_runs *s, struct err *e)
+{
+	struct series_runner runner = {.all = sweep_count_due(s),
+				       .usual_ns = USUAL_RUN_NS};
+	int rc = 0;
+
+	series_begin(&runner, s->cli);
 	for (size_t i = 0; rc == 0 && i < s->table->n; i++)
 		for (size_t f = 0; rc == 0 && f < sweep_fault_count(); f++)
 			if (sweep_is_due(s, i, f))
-				rc = sweep_step(s, &p, i, f, e);
-	if (rc == 0 && p.without_result && !s->cli->count[OPTION_QUIET])
+				rc = sweep_step(s, &runner, i, f, e);
+	series_end(&runner);
+	if (rc == 0 && sweep_count_due(s) && !runner.is_quiet)
 		(void)fprintf(
 			stderr,
 			"%zu of %zu runs were inconclusive; the same command tries them again\n",
-			p.without_result, p.all);
+			sweep_count_due(s), runner.all);
 	return rc;
 }
 

@@ -2,7 +2,6 @@
  * sweep_runs.h - the failures of `kchaos sweep` on real clusters. Each has a run directory of its own below the directory
  * of the sweep: "combined-3-kill-a-broker".
  *
- * A run is a process of its own, forked before kchaos has any thread, so it does not differ from `kchaos run`.
  * Threads: main.
  */
 #ifndef CLI_PROCESS_SWEEP_RUNS_H

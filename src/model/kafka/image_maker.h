@@ -9,6 +9,9 @@
 
 #include "base/base.h"
 
+/* The newest one that kchaos is tested with. */
+#define NEWEST_KAFKA_IMAGE "apache/kafka:4.3.1"
+
 /* Lists end with NULL. */
 struct image_maker {
 	const char *images[4];     /* the first one stands for all in messages */

@@ -271,23 +271,26 @@ static struct value value_of_damage(uint64_t n, const char *caveat)
 		 : value_of_count(0, caveat);
 }
 
+/* `of` is the kind of damage. */
+static struct value damage_in_all(const struct metric_scope *s)
+{
+	const struct findings *f = findings_of(s);
+	struct doubt doubt = findings_total_doubt(f, (enum damage_kind)s->of);
+
+	message_release(&doubt.text);
+	return value_of_damage(findings_total(f, (enum damage_kind)s->of, NULL),
+			       doubt.code ? "not all were verified" : NULL);
+}
+
 /* The rows of the workloads lack the records of captured clients. */
 static struct value lost_with_capture(const struct metric_scope *s)
 {
-	const struct findings *f = findings_of(s);
-	struct doubt doubt;
-
-	if (!subject_of_capture(f).capture)
-		return value_none;
-	doubt = findings_total_doubt(f, DAMAGE_LOST);
-	message_release(&doubt.text);
-	return value_of_damage(findings_total(f, DAMAGE_LOST, NULL),
-			       doubt.code ? "not all were verified" : NULL);
+	return subject_of_capture(findings_of(s)).capture ? damage_in_all(s) : value_none;
 }
 
 const struct metric run_metrics[] = {
 	{"verdict", SENSE_LESS, verdict, 0},
-	{"lost in all", SENSE_LESS, lost_with_capture, 0},
+	{"lost in all", SENSE_LESS, lost_with_capture, DAMAGE_LOST},
 	{"replicas that differ", SENSE_LESS, differing_replicas, 0},
 	{0},
 };
@@ -514,6 +517,19 @@ const struct metric workload_metrics[] = {
 	{"p99", SENSE_LESS, metric_latency, 9900},
 	{"as fast as it goes", SENSE_CHANCE, perf_rate, 0},
 	{"p99 with a full queue", SENSE_CHANCE, perf_p99, 0},
+	{0},
+};
+
+const struct series_metric series_metrics[] = {
+	{MSG_SERIES_VERDICT, SERIES_DAMAGE, {NULL, SENSE_LESS, verdict, 0}},
+	{MSG_SERIES_LOST, SERIES_DAMAGE, {NULL, SENSE_LESS, damage_in_all, DAMAGE_LOST}},
+	{MSG_SERIES_DUPLICATED,
+	 SERIES_DAMAGE,
+	 {NULL, SENSE_LESS, damage_in_all, DAMAGE_DUPLICATED}},
+	{MSG_SERIES_OUTAGE, SERIES_TIME, {NULL, SENSE_LESS, metric_longest_outage, 0}},
+	{MSG_SERIES_P50, SERIES_TIME, {NULL, SENSE_LESS, metric_latency, 5000}},
+	{MSG_SERIES_P99, SERIES_TIME, {NULL, SENSE_LESS, metric_latency, 9900}},
+	{MSG_SERIES_RATE, SERIES_RATE, {NULL, SENSE_MORE, perf_rate, 0}},
 	{0},
 };
 

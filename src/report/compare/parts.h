@@ -2,7 +2,7 @@
 #ifndef REPORT_COMPARE_PARTS_H
 #define REPORT_COMPARE_PARTS_H
 
-#include "report/compare/compare.h"
+#include "report/compare/series.h"
 
 enum { WHOLE_RUN = -1, NO_WORKLOAD = -1, NOT_THERE = -2 };
 
@@ -27,6 +27,14 @@ extern const struct metric run_metrics[];            /* of the whole run alone *
 extern const struct metric phase_metrics[];          /* of a phase, or the whole run */
 extern const struct metric workload_metrics[];       /* of a workload in one of these */
 extern const struct metric reconciliation_metrics[]; /* of a producer in the whole run */
+
+/* What a series shows: damage of the whole run, all else of each workload. Ends without `measure`. */
+struct series_metric {
+	enum msg_id title;
+	enum series_unit unit;
+	struct metric metric;
+};
+extern const struct series_metric series_metrics[];
 
 /* settings.c: fills c->settings. */
 void compare_settings(struct comparison *c);

@@ -107,7 +107,9 @@ static int write_fresh(const struct report_request *t, enum medium medium,
 {
 	int rc = 0;
 
-	for (size_t i = 0; rc == 0 && i < t->len; i++) {
+	if (t->write_body)
+		t->write_body(t, tree);
+	for (size_t i = 0; rc == 0 && !t->write_body && i < t->len; i++) {
 		struct writer w = {.loaded = &t->runs[i],
 				   .f = &t->runs[i].f,
 				   .plan = &t->runs[i].f.run->header.plan,

@@ -1,0 +1,18 @@
+/*
+ * series_output.h - the result of a series on the terminal and in files. The series must have a run.
+ *
+ * Threads: main.
+ */
+#ifndef CLI_OUTPUT_SERIES_OUTPUT_H
+#define CLI_OUTPUT_SERIES_OUTPUT_H
+
+#include "cli/arguments/command.h"
+#include "report/compare/series.h"
+
+void series_print(const struct run_series *s);
+
+/* junit.xml and report.md in `dir`, and the write-up that -o asks for. */
+int series_write_files(const struct cli *cli, const struct run_series *s, const char *dir,
+		       struct err *e);
+
+#endif

@@ -1,0 +1,29 @@
+/*
+ * experiments.h - `run` and `check` with more than one run. Rules: docs/reference/series.md.
+ *
+ * Threads: main, before kchaos has any other.
+ */
+#ifndef CLI_PROCESS_EXPERIMENTS_H
+#define CLI_PROCESS_EXPERIMENTS_H
+
+#include "cli/process/series_runner.h"
+#include "report/compare/series.h"
+
+struct variants {
+	/* values of --set */
+	struct text_list at[SERIES_VARIANTS_MAX];
+	size_t len;
+};
+
+/* Each combination of the values of --vary; without any, one that is empty. The caller releases them in any case. */
+int variants_parse(const struct text_list *varied, struct variants *out, struct err *e);
+void variants_release(struct variants *all);
+
+/* Refuses the options that need a single run. */
+int experiment_check_options(const struct cli *cli, enum option own, struct err *e);
+
+/* --vary and --repeat; --try-fixes. Both return the exit code. */
+int experiment_run_series(const struct cli *cli, struct err *e);
+int experiment_try_fixes(const struct cli *cli, struct err *e);
+
+#endif

@@ -1,0 +1,65 @@
+/*
+ * series_runner.h - runs one after the other: for `sweep --run`, --vary, --repeat and --try-fixes.
+ *
+ * A run is a process of its own, forked before kchaos has any thread, so it does not differ from `kchaos run`. Ctrl-C ends
+ * the current run in order. Threads: main.
+ */
+#ifndef CLI_PROCESS_SERIES_RUNNER_H
+#define CLI_PROCESS_SERIES_RUNNER_H
+
+#include "base/clock.h"
+#include "cli/arguments/command.h"
+
+#include <signal.h>
+
+struct series_runner {
+	/* Set by the caller: the number of runs, 0 if that is open; and what one takes until one has been timed. */
+	size_t all;
+	int64_t usual_ns;
+
+	struct clock clock;
+	size_t done, failed_in_turn;
+	bool is_quiet, is_interrupted;
+	sigset_t signals, mask_before;
+};
+
+void series_begin(struct series_runner *r, const struct cli *cli);
+void series_end(struct series_runner *r);
+
+/* How a run differs from the command line. */
+struct series_turn {
+	const char *dir;
+	/* further values of --set, and the seed; NULL: none */
+	const struct text_list *sets;
+	const uint64_t *seed;
+	/* It prints its progress and its verdict as a single run does. */
+	bool is_shown;
+};
+
+/* What the files say of a run. */
+struct series_preview {
+	uint64_t seed;
+	int64_t about_ns;
+	bool starts_cluster;
+	char name[128];
+	/* its further settings, masked */
+	char label[256];
+};
+
+/* Checks the files and the settings, and starts nothing. With `may_ask`, addresses outside the project are asked about. */
+int series_preview(const struct cli *cli, const struct text_list *sets, bool may_ask,
+		   struct series_preview *out, struct err *e);
+
+/* "run 2 of 6, about 4 min left: ..." */
+void series_announce(const struct series_runner *r, const char *fmt, ...)
+	PRINTF_LIKE(2, 3);
+/* Returns its exit code; it has printed its error. -1: it could not be started. */
+int series_run(struct series_runner *r, const struct cli *cli, struct series_turn turn,
+	       struct err *e);
+
+bool exit_code_is_verdict(int code);
+/* What has made two runs fail in turn will make the next one fail, too. */
+bool series_is_stuck(const struct series_runner *r);
+int64_t series_each_ns(const struct series_runner *r);
+
+#endif

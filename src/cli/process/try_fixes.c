@@ -1,0 +1,274 @@
+/* try_fixes.c - --try-fixes: after a FAIL, runs the scenario with each candidate until one has been measured as a fix. */
+#include "cli/process/experiments.h"
+
+#include "advice/candidates.h"
+#include "analyse/application/subject.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "cli/output/live.h"
+#include "cli/output/run_document.h"
+
+#include <inttypes.h>
+
+/* How often a fix must pass, and the scenario fail without it. */
+enum { FIX_ROUNDS = 2 };
+
+struct fix_trials {
+	const struct cli *cli;
+	struct series_runner runner;
+	uint64_t seed;
+	/* on the runner's clock */
+	int64_t until_ns;
+	struct loaded_run failed;
+	char *dir;
+	struct tree told;
+	/* Candidates that may be a fix, because their runs were not made, or gave no answer. */
+	size_t undecided;
+};
+
+enum trial_outcome { TRIAL_PASSED, TRIAL_FAILED, TRIAL_OPEN };
+
+/* What the runs of one candidate have shown. */
+struct fix_trial {
+	const struct text_list *sets;
+	size_t variant, runs, passes;
+	struct strbuf measured;
+	/* why the last run did not count as a pass; or NULL */
+	char *why;
+};
+
+static bool fix_trials_have_time(const struct fix_trials *t)
+{
+	return !t->runner.is_interrupted && !series_is_stuck(&t->runner) &&
+	       clock_now(&t->runner.clock) + series_each_ns(&t->runner) <= t->until_ns;
+}
+
+/* Without the details in brackets. */
+static void fix_append_observed(struct strbuf *out, const struct expect_result *j)
+{
+	const char *text = j->observed.en ? j->observed.en : "-",
+		   *details = strstr(text, " (");
+
+	strbuf_add(out, text, details ? (size_t)(details - text) : strlen(text));
+}
+
+/* Of the first expectation that failed. */
+static void fix_trial_note_value(struct fix_trial *x, const struct loaded_run *failed,
+				 const struct loaded_run *tried)
+{
+	uint64_t lost = findings_total(&tried->f, DAMAGE_LOST, NULL);
+	size_t i = 0;
+
+	while (i < failed->v.len && failed->v.expect_result[i].verdict != VERDICT_FAIL)
+		i++;
+	if (x->measured.len || i >= failed->v.len || tried->v.len != failed->v.len)
+		return;
+	fix_append_observed(&x->measured, &failed->v.expect_result[i]);
+	strbuf_addstr(&x->measured, " → ");
+	fix_append_observed(&x->measured, &tried->v.expect_result[i]);
+	if (lost && !x->why)
+		strbuf_addf(&x->measured, ", %" PRIu64 " lost as the scenario allows",
+			    lost);
+	strbuf_addstr(&x->measured, ", ");
+}
+
+static enum trial_outcome fix_trial_judge(const struct fix_trials *t, struct fix_trial *x,
+					  const struct loaded_run *run)
+{
+	x->runs++;
+	x->passes += run->v.overall == VERDICT_PASS;
+	x->why = run->v.overall == VERDICT_PASS ? fix_objection(&t->failed.f, &run->f)
+						: xstrdup(run->v.sentence.en);
+	fix_trial_note_value(x, &t->failed, run);
+	if (run->v.overall == VERDICT_INCONCLUSIVE)
+		return TRIAL_OPEN;
+	return x->why ? TRIAL_FAILED : TRIAL_PASSED;
+}
+
+static enum trial_outcome fix_trial_run(struct fix_trials *t, struct fix_trial *x,
+					size_t round, const char *label)
+{
+	enum trial_outcome outcome = TRIAL_OPEN;
+	uint64_t seed = t->seed + round;
+	struct loaded_run run;
+	struct err e = {0};
+	char *dir, *junit;
+
+	if (!fix_trials_have_time(t)) {
+		x->why = xstrdup(t->runner.is_interrupted || series_is_stuck(&t->runner)
+					 ? "the trials ended early"
+					 : "no time was left");
+		return outcome;
+	}
+	dir = series_run_dir(t->dir, x->variant, round);
+	series_announce(&t->runner, "%s", label);
+	if (exit_code_is_verdict(
+		    series_run(&t->runner, t->cli,
+			       (struct series_turn){dir, x->sets, &seed, false}, &e)) &&
+	    loaded_run_open(&run, dir, cli_rigour(t->cli), &e) == 0) {
+		outcome = fix_trial_judge(t, x, &run);
+		loaded_run_close(&run);
+	} else {
+		x->why = xstrdup("its run ended without a verdict");
+	}
+	/* Build servers collect the JUnit files of all folders. */
+	junit = path_join(dir, "junit.xml");
+	(void)remove(junit);
+	free(junit);
+	free(dir);
+	return outcome;
+}
+
+static void fix_trial_release(struct fix_trial *x)
+{
+	strbuf_release(&x->measured);
+	free(x->why);
+}
+
+/* A scenario that fails only now and then would make any change look like a fix. */
+static void fix_trials_confirm(struct fix_trials *t, const char *label)
+{
+	struct fix_trial same = {.measured = STRBUF_INIT};
+	enum trial_outcome outcome = fix_trial_run(t, &same, FIX_ROUNDS - 1,
+						   "without a change");
+
+	if (same.passes)
+		(void)tree_add(
+			&t->told, BLOCK_PARAGRAPH,
+			"Not proven: the scenario also passed 1 of 2 times without a change. Compare more runs with '--vary'.");
+	else if (outcome == TRIAL_OPEN)
+		(void)tree_add(&t->told, BLOCK_PARAGRAPH,
+			       "Not proven: the failure was not seen a second time (%s).",
+			       same.why);
+	else
+		tree_add(&t->told, BLOCK_PARAGRAPH,
+			 "Measured fix: run %s. Without it, the scenario failed 2 of 2.",
+			 label)
+			->mood = STYLE_GOOD;
+	fix_trial_release(&same);
+}
+
+/* True: it has passed each time. */
+static bool fix_trials_try(struct fix_trials *t, const struct text_list *sets,
+			   size_t variant)
+{
+	struct fix_trial x = {.sets = sets, .variant = variant, .measured = STRBUF_INIT};
+	enum trial_outcome outcome = TRIAL_PASSED;
+	struct strbuf label = STRBUF_INIT;
+
+	strbuf_addstr(&label, "with");
+	for (size_t i = 0; i < sets->len; i++)
+		strbuf_addf(&label, " --set %s", sets->items[i]);
+	for (size_t round = 0; round < FIX_ROUNDS && outcome == TRIAL_PASSED; round++)
+		outcome = fix_trial_run(t, &x, round, strbuf_text(&label));
+	if (x.runs)
+		strbuf_addf(&x.measured, "passed %zu of %zu%s", x.passes, x.runs,
+			    x.why ? "; " : "");
+	if (x.why)
+		strbuf_addf(&x.measured, "%s: %s",
+			    outcome == TRIAL_OPEN ? "undecided" : "no fix", x.why);
+	(void)tree_add(&t->told, BLOCK_ITEM, "%s: %s", strbuf_text(&label),
+		       strbuf_text(&x.measured));
+	t->undecided += outcome == TRIAL_OPEN;
+	if (outcome == TRIAL_PASSED)
+		fix_trials_confirm(t, strbuf_text(&label));
+	strbuf_release(&label);
+	fix_trial_release(&x);
+	return outcome == TRIAL_PASSED;
+}
+
+static int fix_trials_report(const struct fix_trials *t, struct err *e)
+{
+	char *path = path_join(t->failed.dir, "fixes.md");
+	struct strbuf text = STRBUF_INIT;
+	int rc;
+
+	tree_to_markdown(&t->told, &text);
+	rc = file_write_atomic(path, strbuf_text(&text), text.len, e);
+	strbuf_clear(&text);
+	tree_to_terminal(&t->told, layout_columns(live_columns()),
+			 live_may_colour(stdout), &text);
+	cli_print(&text);
+	free(path);
+	return rc;
+}
+
+static int fix_trials_make(struct fix_trials *t, const char *dir, struct err *e)
+{
+	struct fix_candidates all;
+	bool has_passed = false;
+	int rc;
+
+	if (loaded_run_open(&t->failed, dir, cli_rigour(t->cli), e) < 0)
+		return -1;
+	t->dir = path_join(dir, "fixes");
+	all = fix_candidates_of(&t->failed.f, &t->failed.v);
+	tree_add_heading(&t->told, 1, "Fixes that were tried", NULL);
+	for (size_t i = 0; i < all.len && !has_passed; i++)
+		has_passed = fix_trials_try(t, &all.at[i], i + 1);
+	if (!has_passed)
+		(void)tree_add(
+			&t->told, BLOCK_PARAGRAPH, "%s",
+			!all.len
+				? "None: kchaos knows no setting or newer Kafka that may help here."
+			: t->undecided
+				? "No fix was measured, but not every candidate is decided."
+				: "Nothing helped.");
+	rc = fix_trials_report(t, e);
+	fix_candidates_release(&all);
+	tree_release(&t->told);
+	loaded_run_close(&t->failed);
+	free(t->dir);
+	return rc;
+}
+
+static int fix_trials_check(const struct cli *cli, int64_t *budget_ns,
+			    struct series_preview *preview, struct err *e)
+{
+	if (!str_to_duration(cli->value[OPTION_TRY_FIXES], budget_ns) ||
+	    *budget_ns <= 0 || *budget_ns > 24 * NS_PER_HOUR)
+		return err_set(
+			e, CODE_OPTION_VALUE,
+			"option '--try-fixes' takes a time of at most 24h, such as 10m, not '%.100s'",
+			cli->value[OPTION_TRY_FIXES]);
+	if (cli->count[OPTION_VARY] || cli->count[OPTION_REPEAT])
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"'--try-fixes' chooses its own variants: omit '--vary' and '--repeat'");
+	if (experiment_check_options(cli, OPTION_TRY_FIXES, e) < 0 ||
+	    (!cli->count[OPTION_ADOPT] &&
+	     series_preview(cli, NULL, false, preview, e) < 0))
+		return -1;
+	return preview->starts_cluster
+		       ? 0
+		       : err_set(e, CODE_OPTIONS_TOGETHER,
+				 "'--try-fixes' changes only a cluster that kchaos starts: run the scenario on a Compose file");
+}
+
+int experiment_try_fixes(const struct cli *cli, struct err *e)
+{
+	struct fix_trials t = {.cli = cli};
+	struct series_preview preview = {0};
+	int64_t budget_ns = 0;
+	char *dir;
+	int rc;
+
+	if (fix_trials_check(cli, &budget_ns, &preview, e) < 0)
+		return -1;
+	t.seed = preview.seed;
+	dir = run_dir_of_options(cli, preview.name);
+	series_begin(&t.runner, cli);
+	rc = series_run(&t.runner, cli, (struct series_turn){dir, NULL, &t.seed, true},
+			e);
+	t.until_ns = clock_now(&t.runner.clock) + budget_ns;
+	if (rc == verdict_exit_code(VERDICT_FAIL) && fix_trials_make(&t, dir, e) < 0)
+		rc = -1;
+	series_end(&t.runner);
+	if (exit_code_is_verdict(rc) && run_document_write(cli, dir, e) < 0)
+		rc = -1;
+	free(dir);
+	return rc >= 0 && t.runner.is_interrupted
+		       ? err_set(e, CODE_INTERRUPTED, "interrupted")
+		       : rc;
+}

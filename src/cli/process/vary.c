@@ -1,0 +1,229 @@
+/* vary.c - --vary and --repeat: the variants, and their turns. */
+#include "cli/process/experiments.h"
+
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "cli/output/run_document.h"
+#include "cli/output/series_output.h"
+#include "record/writer.h"
+
+enum { USUAL_ROUNDS = 3 };
+
+/* ---- the variants ---- */
+
+/* At each comma, but "\," is one within a value. */
+static struct text_list vary_split(const char *from, const char *end)
+{
+	struct text_list all = {0};
+	struct strbuf part = STRBUF_INIT;
+
+	for (const char *p = from; p <= end; p++)
+		if (p == end || *p == ',') {
+			text_list_add(&all, strbuf_text(&part));
+			strbuf_clear(&part);
+		} else if (part.len || *p != ' ') {
+			p += *p == '\\' && p[1] == ',';
+			strbuf_addch(&part, *p);
+		}
+	strbuf_release(&part);
+	return all;
+}
+
+/* "brokers,controllers:a=1,2" gives four values of --set. None: it has no name and values. */
+static struct text_list vary_expand(const char *text)
+{
+	const char *equals = strchr(text, '='), *name = text + strcspn(text, ":=");
+	struct text_list sets = {0}, places, values;
+
+	if (!equals || equals == text)
+		return sets;
+	name = name == equals ? text : name;
+	places = vary_split(text, name);
+	values = vary_split(equals + 1, equals + strlen(equals));
+	for (size_t i = 0; i < places.len && sets.len <= SERIES_VARIANTS_MAX; i++)
+		for (size_t k = 0; k < values.len; k++)
+			*GROW(sets.items, sets.len) = xasprintf(
+				"%s%.*s=%s", places.items[i], (int)(equals - name), name,
+				values.items[k]);
+	text_list_release(&places);
+	text_list_release(&values);
+	return sets;
+}
+
+void variants_release(struct variants *all)
+{
+	for (size_t i = 0; i < all->len; i++)
+		text_list_release(&all->at[i]);
+	all->len = 0;
+}
+
+static int variants_multiply(struct variants *all, const struct text_list *sets,
+			     struct err *e)
+{
+	struct variants more = {0};
+
+	if (sets->len < 2)
+		return err_set(
+			e, CODE_OPTION_VALUE,
+			"option '--vary' needs a name and at least two values, as in 'acks=1,all'; for one value, use '--set'");
+	if (all->len * sets->len > SERIES_VARIANTS_MAX)
+		return err_set(e, CODE_OPTION_VALUE,
+			       "'--vary' gives more than %d variants; give fewer values",
+			       SERIES_VARIANTS_MAX);
+	for (; more.len < all->len * sets->len; more.len++) {
+		text_list_copy(&more.at[more.len], &all->at[more.len / sets->len]);
+		text_list_add(&more.at[more.len], sets->items[more.len % sets->len]);
+	}
+	variants_release(all);
+	*all = more;
+	return 0;
+}
+
+static bool vary_repeats_name(const struct text_list *varied, size_t i)
+{
+	for (size_t k = 0; k < i; k++)
+		if (strncmp(varied->items[k], varied->items[i],
+			    strcspn(varied->items[i], "=") + 1) == 0)
+			return true;
+	return false;
+}
+
+int variants_parse(const struct text_list *varied, struct variants *out, struct err *e)
+{
+	int rc = 0;
+
+	*out = (struct variants){.len = 1};
+	for (size_t i = 0; rc == 0 && i < varied->len; i++) {
+		struct text_list sets = vary_expand(varied->items[i]);
+
+		rc = vary_repeats_name(varied, i)
+			     ? err_set(e, CODE_OPTIONS_TOGETHER,
+				       "'--vary' has the same name twice; give all its values in one list")
+			     : variants_multiply(out, &sets, e);
+		text_list_release(&sets);
+	}
+	return rc;
+}
+
+/* ---- the series ---- */
+
+struct varied_series {
+	const struct cli *cli;
+	struct variants variants;
+	struct series_preview previews[SERIES_VARIANTS_MAX];
+	struct series_runner runner;
+	char *dir;
+	/* runs that ended with an error */
+	size_t errors;
+};
+
+int experiment_check_options(const struct cli *cli, enum option own, struct err *e)
+{
+	static const enum option single[] = {OPTION_KEEP, OPTION_STEP, OPTION_REHEARSE,
+					     OPTION_JSON};
+
+	for (size_t i = 0; i < ARRAY_LEN(single); i++)
+		if (cli->count[single[i]])
+			return err_set(
+				e, CODE_OPTIONS_TOGETHER,
+				"'--%s' is for a single run, and '--%s' makes several: omit one of them",
+				cli_options[single[i]].name, cli_options[own].name);
+	return 0;
+}
+
+static int varied_series_prepare(struct varied_series *s, struct err *e)
+{
+	const struct cli *cli = s->cli;
+	const char *repeat = cli->value[OPTION_REPEAT];
+	int64_t rounds = USUAL_ROUNDS;
+
+	if (experiment_check_options(cli, cli->varied.len ? OPTION_VARY : OPTION_REPEAT,
+				     e) < 0 ||
+	    variants_parse(&cli->varied, &s->variants, e) < 0)
+		return -1;
+	if (repeat &&
+	    (!str_to_int(repeat, &rounds) || rounds < 1 || rounds > SERIES_RUNS_MAX ||
+	     (size_t)rounds * s->variants.len > SERIES_RUNS_MAX))
+		return err_set(
+			e, CODE_OPTION_VALUE,
+			"option '--repeat' must be a whole number from 1 that gives at most %d runs, not '%.100s'",
+			SERIES_RUNS_MAX, repeat);
+	for (size_t i = 0; i < s->variants.len; i++)
+		if (series_preview(cli, &s->variants.at[i], true, &s->previews[i], e) < 0)
+			return -1;
+	s->runner = (struct series_runner){.all = (size_t)rounds * s->variants.len,
+					   .usual_ns = s->previews->about_ns};
+	s->dir = run_dir_of_options(cli, s->previews->name);
+	return record_make_dir(s->dir, e);
+}
+
+static int varied_series_step(struct varied_series *s, size_t variant, size_t round,
+			      struct err *e)
+{
+	char *dir = series_run_dir(s->dir, variant, round);
+	uint64_t seed = s->previews->seed + round;
+	int code;
+
+	series_announce(&s->runner, "%s %s", dir, s->previews[variant].label);
+	code = file_make_dirs(dir, e) < 0
+		       ? -1
+		       : series_run(&s->runner, s->cli,
+				    (struct series_turn){dir, &s->variants.at[variant],
+							 &seed, false},
+				    e);
+	free(dir);
+	if (code < 0)
+		return -1;
+	if (s->runner.is_interrupted)
+		return err_set(e, CODE_INTERRUPTED,
+			       "interrupted; the finished runs are in %s", s->dir);
+	s->errors += !exit_code_is_verdict(code);
+	/* A setting that a run refuses would be refused in each round. */
+	if (series_is_stuck(&s->runner) || (s->errors && round == 0))
+		return err_set(
+			e, CODE_ENVIRONMENT,
+			"the series ended early, for the reason above; correct it, and start it again");
+	return 0;
+}
+
+/* Also after an error of the series. */
+static int varied_series_report(const struct varied_series *s, struct err *e)
+{
+	struct run_series all;
+	int rc;
+
+	run_series_open(&all, s->dir, cli_rigour(s->cli));
+	rc = verdict_exit_code(run_series_verdict(&all));
+	if (rc == 0 && s->errors)
+		rc = verdict_exit_code(VERDICT_INCONCLUSIVE);
+	if (all.len && series_write_files(s->cli, &all, s->dir, e) < 0)
+		rc = -1;
+	if (all.len)
+		series_print(&all);
+	(void)fflush(stdout);
+	run_series_close(&all);
+	return rc;
+}
+
+int experiment_run_series(const struct cli *cli, struct err *e)
+{
+	struct varied_series s = {.cli = cli};
+	struct err later = {0};
+	int rc = varied_series_prepare(&s, e);
+
+	if (rc == 0) {
+		series_begin(&s.runner, cli);
+		for (size_t round = 0; rc == 0 && s.runner.done < s.runner.all; round++)
+			for (size_t i = 0; rc == 0 && i < s.variants.len; i++)
+				rc = varied_series_step(&s, i, round, e);
+		if (rc == 0)
+			rc = varied_series_report(&s, e);
+		else
+			(void)varied_series_report(&s, &later);
+		series_end(&s.runner);
+	}
+	variants_release(&s.variants);
+	free(s.dir);
+	return rc;
+}
