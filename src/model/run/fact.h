@@ -24,6 +24,10 @@
 	  "{node} не работал, когда kchaos подключился к кластеру, и оставлен как есть") \
 	X(VARIABLES_IGNORED, "variables_ignored", "cluster.variables of the scenario have no effect, because the cluster is adopted and keeps its settings", \
 	  "cluster.variables сценария не действуют: используется уже работающий кластер со своими настройками") \
+	X(SET_UNPROVEN, "set_unproven", "it is unknown whether {setting} is in effect: no value was reported for {names}", \
+	  "неизвестно, действует ли {setting}: значение не получено для {names}") \
+	X(SET_OVERRIDDEN, "set_overridden", "{setting} has no effect on topics with their own value: {names}", \
+	  "{setting} не действует на топики с собственным значением: {names}") \
 	X(OFFSETS_TOPIC_CREATED, "offsets_topic_created", "the cluster has no topic __consumer_offsets; it creates the topic for the consumer groups of this run and keeps it", \
 	  "в кластере нет топика __consumer_offsets; он создаёт его для групп консьюмеров этого прогона и оставляет") \
 	X(NOT_IN_SYNC, "not_in_sync", "the first phase started although not all replicas were in sync: {replicas}", \
