@@ -51,6 +51,8 @@ enum code_kind {
 	  "no cluster of kchaos is running, or there are several")                           \
 	X(NODE_UNNAMED, 109, USAGE, "the cluster has no node with this name")                \
 	X(IGNORE_UNUSED, 116, WARNING, "a name in --ignore matches no topic")                \
+	X(SET_REFUSED, 117, USAGE, "--set cannot make this change")                          \
+	X(SET_NO_EFFECT, 118, USAGE, "a value of --set is not in effect")                    \
 	/* scenario file, and YAML in general */                                             \
 	X(FILE_INVALID, 201, USAGE, "a file has errors; nothing was started")                \
 	X(SCENARIO_NOT_FOUND, 202, USAGE, "the scenario does not exist")                     \

@@ -15,6 +15,7 @@
 #define COMPOSE_COMPOSE_H
 
 #include "base/lists.h"
+#include "model/cluster/override.h"
 #include "model/cluster/topology.h"
 #include "model/kafka/client_config.h"
 #include "yaml/tree.h"
@@ -34,6 +35,7 @@ struct compose_opts {
 	const char *image; /* of Kafka nodes, instead of the file's; NULL */
 	/* of the file's Kafka; NULL: it runs as it is */
 	const struct replace_plan *replace;
+	const struct overrides *overrides; /* of nodes and environments; NULL: none */
 	/* lets clients into a secured cluster; NULL: as its brokers do */
 	const struct client_config *client;
 	const struct hosts *hosts; /* to place the nodes on; NULL or empty: one engine */

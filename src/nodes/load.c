@@ -9,6 +9,7 @@
 #include "nodes/host_network.h"
 #include "nodes/image_settings.h"
 #include "nodes/kafka_node.h"
+#include "nodes/overrides.h"
 #include "nodes/placing.h"
 #include "nodes/replace.h"
 #include "nodes/topology.h"
@@ -66,17 +67,20 @@ static const struct survey *files_survey(struct project_files *f)
 
 /* Each step takes the model as the one before left it. Until compose_resolve(), a step may add and
  * remove services. */
-static void compose_find_cluster(struct compose_reader *r, const struct hosts *hosts)
+static void compose_find_cluster(struct compose_reader *r,
+				 const struct compose_opts *opts)
 {
 	struct compose *c = r->compose;
 
 	nodes_add_image_settings(r);
+	override_environments(r, opts->overrides);
 	translate_nodes(r);
+	override_nodes(r, opts->overrides);
 	compose_resolve(r);
 	check_host_network(r);
 	kafka_topology(c, &c->topology, r->diags);
 	if (c->has_hosts && diags_count_errors(r->diags) == 0)
-		compose_place(c, hosts, r->diags);
+		compose_place(c, opts->hosts, r->diags);
 	c->topology.project = xstrdup(c->project);
 }
 
@@ -107,7 +111,7 @@ static bool make_model_without(struct project_files *f, const struct replace_pla
 	c->faulty = NULL;
 	if (x)
 		replace_end(x);
-	compose_find_cluster(&r, f->opts->hosts);
+	compose_find_cluster(&r, f->opts);
 	if (plan->nodes || plan->replicas)
 		replace_note_setup(c);
 	diags_find_subjects(d, compose_service_at, c);

@@ -96,8 +96,8 @@ static bool variable_matches(const char *name, const char *const *patterns)
 
 /* ---- the environment ---- */
 
-static void service_put_variable(struct service *s, const char *name, const char *value,
-				 const struct ynode *at)
+void service_put_variable(struct service *s, const char *name, const char *value,
+			  const struct ynode *at)
 {
 	char *copy = xstrdup(value);
 

@@ -40,4 +40,8 @@ void translate_paths(struct translation *t);
 /* Instead, for a node that was written for an image of no known vendor. */
 void translate_own_image_data(struct translation *t);
 
+/* `at` is the place of a new one. */
+void service_put_variable(struct service *s, const char *name, const char *value,
+			  const struct ynode *at);
+
 #endif

@@ -275,6 +275,20 @@ static const struct json_layout accepted_layout = {sizeof(struct accepted_findin
 
 #define PLAN(kind, member)       MEMBER(kind, struct plan, member)
 #define PLAN_LIST(member, shape) LIST_OF(#member, struct plan, member, n_##member, shape)
+static const struct json_member given_set_rows[] = {
+	MEMBER_ROW("given", TEXT, false, 0, 0, NULL, NULL), MEMBER_END};
+static const struct json_layout given_set_layout = {sizeof(char *), given_set_rows};
+
+static const struct json_member override_rows[] = {
+	MEMBER_OF("place", ENUM, struct override, place, override_place_names),
+	MEMBER(TEXT, struct override, target),
+	MEMBER(TEXT, struct override, name),
+	MEMBER_AS("value", TEXT, struct override, shown),
+	MEMBER_END,
+};
+static const struct json_layout override_layout = {sizeof(struct override),
+						   override_rows};
+
 static const struct json_member plan_rows[] = {
 	PLAN(TEXT, name),
 	PLAN(TEXT, title),
@@ -308,6 +322,10 @@ static const struct json_member plan_rows[] = {
 	PART_OPTIONAL("replace", struct plan, replace, &replace_layout),
 	MEMBER_OPTIONAL(TEXT, struct plan, client_names),
 	MEMBER_OPTIONAL(TEXT, struct plan, options),
+	MEMBER_ROW("sets", SOME_LIST, true, offsetof(struct plan, sets.items),
+		   offsetof(struct plan, sets.len), &given_set_layout, NULL),
+	MEMBER_ROW("overrides", SOME_LIST, true, offsetof(struct plan, overrides.items),
+		   offsetof(struct plan, overrides.len), &override_layout, NULL),
 	MEMBER_END,
 };
 const struct json_layout plan_layout = {sizeof(struct plan), plan_rows};

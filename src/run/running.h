@@ -186,6 +186,9 @@ int running_await_user(struct running_scenario *r, int phase, struct err *e);
 
 /* ---- raise_topics.c: nothing happens unless the scenario has `nodes` or `replicas` ---- */
 
+/* Before the first phase: fails if a value of `--set` is not in effect. */
+int running_prove_overrides(struct running_scenario *r, struct err *e);
+
 /* Before the load: waits for the project's set-up, and raises the replicas of its topics. */
 int running_raise_topics(struct running_scenario *r, struct err *e);
 /* Before a phase: the same for the topics that have come since, if this phase has the first action. */

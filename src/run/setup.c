@@ -382,7 +382,8 @@ int running_setup(struct running_scenario *r, struct err *e)
 	    running_write_header(r, e) < 0 || running_open_capture(r, e) < 0)
 		return -1;
 	r->is_too_small = plan_outgrows_cluster(r->plan, r->topology);
-	if (load_check(r->plan, e) < 0 || setup_cluster_and_load(r, e) < 0)
+	if (load_check(r->plan, e) < 0 || setup_cluster_and_load(r, e) < 0 ||
+	    running_prove_overrides(r, e) < 0)
 		return -1;
 	if (r->is_too_small) {
 		running_stage(

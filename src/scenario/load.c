@@ -7,6 +7,7 @@
 #include "base/secret.h"
 #include "base/word_list.h"
 #include "scenario/build.h"
+#include "scenario/overrides.h"
 #include "scenario/secrets.h"
 
 enum { NAME_MAX_CHARS = 64, TITLE_MAX_CHARS = 200 };
@@ -321,12 +322,13 @@ static void build(struct scenario *s, const struct scenario_source *src, struct 
 {
 	struct build b = {
 		.plan = &s->plan, .diags = d, .src = src, .dir = path_dir(src->path)};
+	struct overriding sets;
 
+	overriding_begin(&sets, s, &b);
 	s->plan.file = xstrdup(src->path);
 	names_trim_keys(&s->doc, s->doc.root);
 	check_node_variables(s->doc.root, d);
-	scenario_expand(&s->doc, src->lookup ? src->lookup : no_variables,
-			src->lookup_arg, d);
+	scenario_expand(&s->doc, overriding_lookup, &sets, d);
 	s->plan.file_text = yaml_text_to_show(&s->doc);
 	names_mend(s->doc.root);
 	if (refuse_other_file(s->doc.root, d))
@@ -338,6 +340,7 @@ static void build(struct scenario *s, const struct scenario_source *src, struct 
 			  ynode_new_text(&s->doc, src->cluster_prefix, s->doc.root));
 	overlay_apply(s, src->overlay, d);
 	prefix_apply(&s->doc);
+	overriding_edit_tree(&sets);
 	if (ynode_is_map(s->doc.root))
 		read_top(&b, s, s->doc.root);
 	else
@@ -346,6 +349,7 @@ static void build(struct scenario *s, const struct scenario_source *src, struct 
 			     "workloads and phases, not %s",
 			     ynode_kind_name(s->doc.root));
 out:
+	overrides_release(&sets.given);
 	text_list_release(&b.labels);
 	free(b.dir);
 }
@@ -417,6 +421,7 @@ void scenario_release(struct scenario *s)
 	plan_release(&s->plan);
 	yaml_release(&s->doc);
 	yaml_release(&s->overlay);
+	source_release(&s->sets);
 	yaml_release(&s->other_cluster);
 	*s = (struct scenario){0};
 }

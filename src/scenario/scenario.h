@@ -20,11 +20,15 @@
 #include "yaml/interpolate.h"
 #include "yaml/tree.h"
 
+/* The name under which diagnostics show the values of that option. */
+#define SETS_SOURCE "--set"
+
 struct scenario {
 	struct plan plan; /* complete only after a load without errors */
 	struct yaml_doc doc;
 	struct yaml_doc overlay;       /* see scenario_source; `doc` has its nodes */
 	struct yaml_doc other_cluster; /* likewise */
+	struct source sets;            /* one on each line, masked */
 	bool has_unread_topics, has_cluster_errors;
 	bool seed_given; /* else plan.seed is fresh */
 };
@@ -48,6 +52,8 @@ struct scenario_source {
 	const char *compose;
 	/* YAML that is merged over the file, for options of the command line; or NULL */
 	const char *overlay;
+	/* the values of `--set`; or NULL */
+	const struct text_list *sets;
 	/* a file whose `cluster`, with `bootstrap`, replaces that of the scenario; or NULL */
 	const char *cluster;
 	/* for a scenario without a `prefix` on that cluster; or NULL */
@@ -81,6 +87,10 @@ void scenario_check_java(const struct scenario *s, const struct topology *t,
 
 /* Reports the config_warnings of the plan's workloads, each at its property. */
 void scenario_report_config_warnings(const struct scenario *s, struct diags *d);
+
+/* After the clients have reviewed their properties: refuses a value of `--set` that would have no effect. */
+int scenario_check_overrides(const struct plan *p, const char *image /* or NULL */,
+			     struct err *e);
 
 /* Calls `fn` with the `image` of each action that has one. */
 typedef void scenario_image_fn(const void *arg, const struct ynode *image,

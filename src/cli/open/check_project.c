@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "cli/open/plan_options.h"
 #include "cluster/cluster.h"
 #include "compose/service.h"
 #include "nodes/load.h"
@@ -90,21 +91,24 @@ static void check_project_add(struct check_project *p, const struct compose *c,
 static struct compose *check_project_load(const struct cli *cli, const char *path,
 					  int nodes)
 {
-	struct params variables = {0};
-	struct replace_plan plan = {.nodes = nodes,
-				    .kafka = xstrdup_or_null(cli->value[OPTION_KAFKA])};
-	struct compose_opts opts = {.replace = &plan,
-				    .more_files = &cli->more_compose,
-				    .variables = &variables,
-				    .image = cli->value[OPTION_IMAGE],
+	struct plan plan = {
+		.replace = {.nodes = nodes,
+			    .kafka = xstrdup_or_null(cli->value[OPTION_KAFKA])},
+		.image = xstrdup_or_null(cli->value[OPTION_IMAGE])};
+	struct compose_opts opts = {.replace = &plan.replace,
+				    .more_files = &plan.more_compose,
+				    .variables = &plan.variables,
 				    .image_env = cluster_image_env};
 	struct compose *compose;
 
-	if (cli->value[OPTION_PROFILE])
-		params_set(&variables, "COMPOSE_PROFILES", cli->value[OPTION_PROFILE], 0);
+	cli_apply_compose_options(cli, &plan);
+	for (size_t i = 0; i < cli->sets.len; i++)
+		(void)override_parse(&plan.overrides, cli->sets.items[i],
+				     &(struct err){0});
+	plan_apply_overrides(&plan);
+	opts.image = plan.image;
 	compose = compose_load(path, &opts, NULL);
-	replace_plan_release(&plan);
-	params_release(&variables);
+	plan_release(&plan);
 	return compose;
 }
 

@@ -13,6 +13,7 @@
 
 struct scenario_source external_source(const struct cli *cli, struct scenario_source src)
 {
+	src.sets = &cli->sets;
 	src.cluster = cli->value[OPTION_CLUSTER];
 	src.cluster_prefix = src.cluster && src.path && scenario_is_shipped(src.path)
 				     ? "kchaos-"

@@ -11,7 +11,7 @@
 #include "fault/heal.h"
 #include "scenario/scenario.h"
 
-/* Applies --cluster. The names in shipped scenarios get a prefix, because the cluster may have a topic `payments`. */
+/* Applies --cluster and --set. The names in shipped scenarios get a prefix, because the cluster may have a topic `payments`. */
 struct scenario_source external_source(const struct cli *cli, struct scenario_source src);
 /* Refuses the options for containers, and applies the others. */
 int external_apply_options(const struct cli *cli, struct plan *plan, struct err *e);

@@ -23,6 +23,11 @@
 
 #include <inttypes.h>
 
+static const char *diag_source(const struct diag *d)
+{
+	return d->code == CODE_SET_REFUSED ? SETS_SOURCE : d->path;
+}
+
 /* Names `what`, unless all errors are in one other file. */
 int diags_check_errors(const struct diags *d, const char *what, struct err *e)
 {
@@ -32,7 +37,7 @@ int diags_check_errors(const struct diags *d, const char *what, struct err *e)
 	if (errors == 0)
 		return 0;
 	for (size_t i = 0; i < d->len; i++) {
-		const char *path = d->list[i].path;
+		const char *path = diag_source(&d->list[i]);
 
 		if (d->list[i].kind == DIAG_ERROR)
 			file = path && (!file || strcmp(file, path) == 0) ? path : what;
@@ -54,6 +59,7 @@ static struct compose_opts compose_opts_of(const struct plan *plan)
 				     .client = client_of(plan),
 				     .image = plan->image,
 				     .replace = &plan->replace,
+				     .overrides = &plan->overrides,
 				     .hosts = &plan->hosts};
 }
 
@@ -143,16 +149,17 @@ static void scenario_check_with_compose(const struct scenario *s, const struct c
 	compose_free(own);
 }
 
-int scenario_check_clients(struct scenario *s, struct diags *d, struct err *e)
+int scenario_check_clients(struct scenario *s, const char *image, struct diags *d,
+			   struct err *e)
 {
 	if (load_check(&s->plan, e) < 0)
 		return -1;
 	load_review_config(&s->plan);
 	scenario_report_config_warnings(s, d);
-	return 0;
+	return scenario_check_overrides(&s->plan, image, e);
 }
 
-/* Only the cluster tells how the scenario must change. Its file is read again only if the programs need other ports. */
+/* Only the cluster tells how the scenario must change. Its file is read again only for other ports or settings. */
 static int scenario_load_cluster(const struct cli *cli, struct scenario_source src,
 				 bool choose_ports, struct scenario *s,
 				 struct compose **out, struct diags *d, struct err *e)
@@ -169,7 +176,8 @@ static int scenario_load_cluster(const struct cli *cli, struct scenario_source s
 	if (scenario_reload_fitted(s, src, cli, *out, compose_topology(*out), d, e) < 0 ||
 	    cli_apply_options(cli, &s->plan, e) < 0)
 		return -1;
-	if (diags_count_errors(d) || s->plan.variables.len != variables) {
+	if (diags_count_errors(d) || s->plan.variables.len != variables ||
+	    cli->sets.len) {
 		compose_free(*out);
 		*out = diags_count_errors(d)
 			       ? NULL
@@ -247,7 +255,8 @@ static int scenario_load_with_compose(const struct cli *cli, const char *name,
 	if (rc == 0)
 		rc = diags_check_errors(d, path, e);
 	if (rc == 0 && (*out || !choose_ports))
-		rc = scenario_check_clients(s, d, e);
+		rc = scenario_check_clients(
+			s, *out ? compose_topology(*out)->image : NULL, d, e);
 	free(path);
 	free(compose);
 	return rc;
@@ -284,8 +293,9 @@ static int nodes_that_help(const struct cli *cli, const struct scenario *s,
 	if (!c && (!s->plan.compose || s->plan.replace.nodes))
 		return 0;
 	for (size_t i = 0; !c && i < d->len; i++)
-		if (d->list[i].kind == DIAG_ERROR && d->list[i].path &&
-		    strcmp(d->list[i].path, s->doc.source.path) == 0)
+		if (d->list[i].kind == DIAG_ERROR && diag_source(&d->list[i]) &&
+		    (strcmp(diag_source(&d->list[i]), s->doc.source.path) == 0 ||
+		     strcmp(diag_source(&d->list[i]), SETS_SOURCE) == 0))
 			return 0; /* the scenario itself has errors */
 	return compose_nodes_that_help(s->plan.compose, &opts, &wish);
 }
@@ -312,6 +322,7 @@ static int open_checked(struct opened *o, const struct cli *cli, const char *nam
 		free(s.plan.file);
 		s.plan.file = xstrdup(name);
 	}
+	cli_save_sets(cli, &s.plan);
 	if (rc == 0)
 		scenario_take_plan(&s, &o->plan);
 	scenario_release(&s);

@@ -1,5 +1,6 @@
 #include "cli/open/plan_options.h"
 
+#include "base/harmless.h"
 #include "base/mem.h"
 #include "base/shell_word.h"
 #include "base/word_list.h"
@@ -116,6 +117,46 @@ void cli_save_options(const struct cli *cli, struct plan *plan)
 	strbuf_release(&text);
 }
 
+void cli_save_sets(const struct cli *cli, struct plan *plan)
+{
+	struct strbuf text = STRBUF_INIT;
+
+	if (!cli->sets.len)
+		return;
+	strbuf_addstr(&text, plan->options ? plan->options : "");
+	for (size_t i = 0; i < cli->sets.len; i++) {
+		char *masked = override_mask(cli->sets.items[i]);
+
+		text_list_add(&plan->sets, masked);
+		strbuf_addstr(&text, " --set ");
+		shell_append_quoted(&text, masked);
+		free(masked);
+	}
+	free(plan->options);
+	plan->options = strbuf_detach(&text);
+}
+
+/* The report names the settings of new nodes, which have both roles. */
+static bool override_is_of_replacement(const struct plan *plan, const struct override *o)
+{
+	return plan->replace.nodes && override_is_of_nodes(o) && !o->target &&
+	       value_is_harmless(o->name, o->value);
+}
+
+void plan_apply_overrides(struct plan *plan)
+{
+	for (size_t i = 0; i < plan->overrides.len; i++) {
+		const struct override *o = &plan->overrides.items[i];
+
+		if (override_is_variable(o))
+			params_set(&plan->variables, o->name, o->value, 0);
+		else if (o->place == OVERRIDE_IMAGE)
+			plan_replace_text(&plan->image, o->value);
+		else if (override_is_of_replacement(plan, o))
+			params_set(&plan->replace.settings, o->name, o->value, 0);
+	}
+}
+
 void cli_apply_compose_options(const struct cli *cli, struct plan *plan)
 {
 	text_list_copy(&plan->more_compose, &cli->more_compose);
@@ -132,6 +173,7 @@ int cli_apply_options(const struct cli *cli, struct plan *plan, struct err *e)
 	plan_replace_text(&plan->image, cli->value[OPTION_IMAGE]);
 	if (replace_plan_of_option(cli, &plan->replace, e) < 0)
 		return -1;
+	plan_apply_overrides(plan);
 	return cli_apply_hosts(cli, plan, e) < 0 ? -1
 						 : cli_apply_client_config(cli, plan, e);
 }

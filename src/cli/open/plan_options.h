@@ -13,5 +13,9 @@ int cli_apply_client_config(const struct cli *cli, struct plan *plan, struct err
 void cli_apply_compose_options(const struct cli *cli, struct plan *plan);
 /* Sets plan->options, for the command that repeats the run. */
 void cli_save_options(const struct cli *cli, struct plan *plan);
+/* Fills plan->sets, and adds them to that command. Only when all files are read is it known which are secret. */
+void cli_save_sets(const struct cli *cli, struct plan *plan);
+/* Variables, image and settings of new nodes, from plan->overrides. */
+void plan_apply_overrides(struct plan *plan);
 
 #endif

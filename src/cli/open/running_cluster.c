@@ -11,10 +11,12 @@
 static int load_adopted(const struct cli *cli, struct scenario *s, const char *path,
 			struct err *e)
 {
+	struct scenario_source src = {
+		.path = path, .is_adopted = true, .sets = &cli->sets};
 	struct diags d = {0};
 	int rc;
 
-	(void)scenario_load_adopted(s, path, &d); /* counted below */
+	(void)scenario_load_source(s, src, &d); /* counted below */
 	diags_print(&d);
 	rc = diags_check_errors(&d, path, e);
 	diags_release(&d);
@@ -62,7 +64,7 @@ static int scenario_check_adopted(struct scenario *s, const char *path,
 	(void)scenario_check_urls(s, t, &d); /* likewise */
 	rc = diags_check_errors(&d, path, e);
 	if (rc == 0)
-		rc = scenario_check_clients(s, &d, e);
+		rc = scenario_check_clients(s, t->image, &d, e);
 	diags_print(&d);
 	diags_release(&d);
 	return rc;
@@ -85,6 +87,7 @@ int open_adopted(struct opened *o, const struct cli *cli, struct err *e)
 	}
 	if (rc == 0)
 		rc = scenario_check_adopted(&s, path, cluster_topology(o->cluster), e);
+	cli_save_sets(cli, &s.plan);
 	if (rc == 0)
 		scenario_take_plan(&s, &o->plan);
 	scenario_release(&s);

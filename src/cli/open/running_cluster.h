@@ -8,7 +8,8 @@
 #include "scenario/scenario.h"
 
 int diags_check_errors(const struct diags *d, const char *what, struct err *e);
-int scenario_check_clients(struct scenario *s, struct diags *d, struct err *e);
+int scenario_check_clients(struct scenario *s, const char *image /* or NULL */,
+			   struct diags *d, struct err *e);
 
 /* Sets o->cluster, and checks the scenario against it. Changes nothing there. */
 int open_external(struct opened *o, const struct cli *cli, struct scenario *s,

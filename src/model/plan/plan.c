@@ -153,6 +153,8 @@ void plan_release(struct plan *p)
 	text_list_release(&p->more_compose);
 	free(p->image);
 	free(p->options);
+	text_list_release(&p->sets);
+	overrides_release(&p->overrides);
 	for (size_t i = 0; i < p->n_accepted; i++) {
 		free(p->accepted[i].kind);
 		free(p->accepted[i].service);

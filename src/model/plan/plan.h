@@ -13,6 +13,7 @@
 #include "base/lists.h"
 #include "base/params.h"
 #include "model/cluster/hosts.h"
+#include "model/cluster/override.h"
 #include "model/cluster/replacement.h"
 #include "model/kafka/client_config.h"
 #include "model/kafka/operation.h"
@@ -382,6 +383,8 @@ struct plan {
 	char *options;
 	/* The values of `--set` as they were given, with secrets masked. */
 	struct text_list sets;
+	/* The same with their places, in order; one for each topic and each client. */
+	struct overrides overrides;
 	/* another cluster in the place of the Compose file's Kafka */
 	struct replace_plan replace;
 	struct external_plan external;
