@@ -44,6 +44,7 @@ struct compose *run_compose_load(const struct run *run)
 	struct compose_opts opts = {.variables = &variables,
 				    .more_files = &merged,
 				    .replace = &run->header.plan.replace,
+				    .overrides = &run->header.plan.overrides,
 				    .no_environment = true};
 	struct diags ignored = {0};
 	struct compose *c;
