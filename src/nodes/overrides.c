@@ -69,8 +69,7 @@ void override_environments(struct compose_reader *r, const struct overrides *all
 		const struct override *o = &all->items[i];
 		struct text_list known = {0};
 
-		if (!o->name ||
-		    (o->place != OVERRIDE_VARIABLE && o->place != OVERRIDE_SERVICE))
+		if (o->place != OVERRIDE_VARIABLE && o->place != OVERRIDE_SERVICE)
 			continue;
 		if (!o->target)
 			variables_read_by(r->compose, &known);

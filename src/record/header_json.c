@@ -482,6 +482,15 @@ static int header_check_plan(const struct plan *p, struct err *e)
 			return err_set(e, CODE_RUN_DAMAGED,
 				       "plan: expects: item %zu: no phase %d", i,
 				       p->expects[i].phase);
+	for (size_t i = 0; i < p->sets.len; i++)
+		if (!p->sets.items[i])
+			return err_set(e, CODE_RUN_DAMAGED,
+				       "plan: sets: item %zu is empty", i);
+	for (size_t i = 0; i < p->overrides.len; i++)
+		if (!p->overrides.items[i].name || !p->overrides.items[i].shown)
+			return err_set(
+				e, CODE_RUN_DAMAGED,
+				"plan: overrides: item %zu lacks its name or value", i);
 	return 0;
 }
 

@@ -52,6 +52,15 @@ static int proof_refuse_name(struct override_proof *p, const struct override *o,
 		       near ? "'?)" : "");
 }
 
+static const char *proof_why_beaten(const struct param *has)
+{
+	if (has->num != REPORTED_DYNAMIC)
+		return "";
+	return strcmp(has->name, "min.insync.replicas") == 0
+		       ? " from the cluster's metadata, where the first controller has put its own; set it for 'nodes' or 'topics'"
+		       : " from the cluster's metadata, which beats its own";
+}
+
 static int proof_check_node_value(struct override_proof *p, const struct override *o,
 				  const struct node *n, const struct params *has,
 				  bool is_whole)
@@ -66,11 +75,8 @@ static int proof_check_node_value(struct override_proof *p, const struct overrid
 	if (found && !strstr(o->value, "${") && !strstr(found->text, SECRET_MASK))
 		return setting_values_equal(found->text, o->value)
 			       ? 0
-			       : proof_refute(
-					 p, o, n->name, found,
-					 found->num == REPORTED_DYNAMIC
-						 ? " from the cluster's metadata, which beats its own"
-						 : "");
+			       : proof_refute(p, o, n->name, found,
+					      proof_why_beaten(found));
 	if (!found && has->len && !setting_is_unreported(o->name) &&
 	    (is_whole || !setting_is_of_nodes(o->name)))
 		return proof_refuse_name(p, o, n);

@@ -149,8 +149,6 @@ void overrides_release(struct overrides *all)
 
 bool override_selects_node(const struct override *o, const char *node, unsigned roles)
 {
-	if (!o->name) /* of a damaged run */
-		return false;
 	if (o->place == OVERRIDE_NODES)
 		return !o->target || strcmp(o->target, node) == 0;
 	return (o->place == OVERRIDE_BROKERS && (roles & ROLE_BROKER)) ||
