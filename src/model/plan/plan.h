@@ -13,6 +13,7 @@
 #include "base/lists.h"
 #include "base/params.h"
 #include "model/cluster/hosts.h"
+#include "model/cluster/override.h"
 #include "model/cluster/replacement.h"
 #include "model/kafka/client_config.h"
 #include "model/kafka/operation.h"
@@ -380,6 +381,10 @@ struct plan {
 	/* options of the command line that replace values of the scenario: " --compose x --image
 	 * y"; or NULL */
 	char *options;
+	/* The values of `--set` as they were given, with secrets masked. */
+	struct text_list sets;
+	/* The same with their places, in order; one for each topic and each client. */
+	struct overrides overrides;
 	/* another cluster in the place of the Compose file's Kafka */
 	struct replace_plan replace;
 	struct external_plan external;
