@@ -174,6 +174,22 @@ static bool next_steps_are_alike(const struct next_step *a, const struct next_st
 	return !a->of || (b->of && strcmp(a->of, b->of) == 0);
 }
 
+static void next_step_spell_sets(struct next_step *step)
+{
+	static const char *const places[] = {[ADVICE_OF_NODES] = "nodes",
+					     [ADVICE_OF_TOPIC] = "topic/",
+					     [ADVICE_OF_WORKLOAD] = "client/"};
+
+	for (size_t i = step->sets.len; step->kind != ADVICE_NONE && i < step->n_changes;
+	     i++)
+		*GROW(step->sets.items, step->sets.len) = xasprintf(
+			"%s%s:%s=%s",
+			places[step->of ? advice_rows[step->kind].scope
+					: ADVICE_OF_NODES],
+			step->of ? step->of : "", step->changes[i].setting,
+			step->changes[i].advised);
+}
+
 void next_steps_add(struct next_steps *all, struct next_step step)
 {
 	for (size_t i = 0; i < all->len; i++)
@@ -181,6 +197,7 @@ void next_steps_add(struct next_steps *all, struct next_step step)
 			next_step_release(&step);
 			return;
 		}
+	next_step_spell_sets(&step);
 	*GROW(all->at, all->len) = step;
 }
 

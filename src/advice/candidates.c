@@ -2,6 +2,7 @@
 
 #include "advice/advice.h"
 #include "analyse/application/subject.h"
+#include "analyse/cluster/peculiarities.h"
 #include "base/mem.h"
 #include "model/kafka/image_maker.h"
 
@@ -89,8 +90,13 @@ struct fix_candidates fix_candidates_of(const struct findings *f,
 {
 	struct setting_value version = cluster_setting_at(&f->run->settings,
 							  SETTING_VERSION, f->begin_ns);
+	struct peculiarities peculiar = peculiarities_find(f);
 	struct fix_candidates all = {0};
 
+	for (size_t i = 0; i < peculiar.len; i++)
+		if (peculiar.at[i].set && peculiar.at[i].at_ns != NEVER)
+			fix_candidates_add_one(&all, xstrdup(peculiar.at[i].set));
+	peculiarities_release(&peculiar);
 	fix_candidates_add_printed(&all, f, v);
 	if (version.value < image_kafka_version(NEWEST_KAFKA_IMAGE))
 		fix_candidates_add_one(&all, xstrdup("image=" NEWEST_KAFKA_IMAGE));

@@ -154,13 +154,18 @@ static bool event_cursor_seek(struct event_cursor *c, enum event_kind kind,
 	return false;
 }
 
+void event_cursor_release(struct event_cursor *c)
+{
+	timeline_release(&c->parsed);
+	free(c->instant.at);
+	c->instant = (struct timeline){0};
+}
+
 bool event_cursor_next_instant(struct event_cursor *c)
 {
 	struct next_event next;
 
-	timeline_release(&c->parsed);
-	free(c->instant.at);
-	c->instant = (struct timeline){0};
+	event_cursor_release(c);
 	while (event_cursor_peek(c, &next) &&
 	       (!c->instant.len || next.at_ns == c->instant.at[0].at_ns)) {
 		struct event ev = event_cursor_take(c, next);

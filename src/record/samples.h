@@ -41,6 +41,8 @@ struct event_cursor {
 
 /* Goes to all events of the next instant. False: there is none, and the cursor is released. */
 bool event_cursor_next_instant(struct event_cursor *c);
+/* For a cursor that is left before its end. */
+void event_cursor_release(struct event_cursor *c);
 
 /* Goes to the next event INSTRUMENT. Such a cursor owns nothing. */
 bool event_cursor_next_second(struct event_cursor *c, struct event *out);

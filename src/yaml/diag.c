@@ -184,7 +184,7 @@ static void excerpt_add(struct strbuf *out, const struct ypos *at)
 
 enum {
 	KEPT = 1000,         /* enough to find the first DIAGS_SHOWN by position */
-	MESSAGE_CHARS = 800, /* a 64 KiB value need not be repeated in full */
+	MESSAGE_CHARS = 900, /* a 64 KiB value need not be repeated in full */
 	MESSAGE_BYTES = 16 * 1024,
 };
 

@@ -22,6 +22,8 @@ void peculiarity_release(struct peculiarity *p)
 	message_release(&p->text);
 	message_release(&p->evidence);
 	message_release(&p->fix);
+	free(p->set);
+	p->set = NULL;
 }
 
 void peculiarities_release(struct peculiarities *all)
@@ -121,6 +123,9 @@ struct peculiarity peculiarity_of_setting(const struct effective_settings *s,
 			message_make(role, NULL));
 	if (id == SETTING_UNCLEAN_ELECTION)
 		p.fix = MESSAGE(PECULIAR_UNCLEAN_FIX, p.fix);
+	p.set = xasprintf("%s:%s",
+			  role == MSG_PECULIAR_BROKERS ? "brokers" : "controllers",
+			  setting);
 	free(setting);
 	return p;
 }

@@ -26,6 +26,8 @@ struct peculiarity {
 	int64_t at_ns;
 	/* Sentences without a full stop. The fix begins with a verb in lower case. */
 	struct message text, evidence, fix;
+	/* The value of `--set` that makes the fix; or NULL. */
+	char *set;
 };
 void peculiarity_release(struct peculiarity *p);
 

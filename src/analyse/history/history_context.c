@@ -166,17 +166,20 @@ static void history_add_leader(struct history_draft *d, const struct partition_v
 static void history_add_leaders(struct history_draft *d, int64_t until_ns,
 				bool wants_next)
 {
-	const struct timeline *t = &d->run->timeline;
+	struct event_cursor next = {.run = d->run};
+	bool has_next = event_cursor_next_instant(&next);
 	int32_t told = INT32_MIN, told_epoch = 0;
 	int64_t at_ns = d->out.under_way.from_ns;
 	struct view v;
 
 	view_init(&v, &d->run->header.topology);
-	for (size_t i = 0; at_ns <= until_ns || wants_next; at_ns = t->at[i].at_ns) {
+	for (; at_ns <= until_ns || wants_next; at_ns = next.instant.at->at_ns) {
 		const struct partition_view *p;
 
-		for (; i < t->len && t->at[i].at_ns <= at_ns; i++)
-			view_apply(&v, &t->at[i]);
+		for (; has_next && next.instant.at->at_ns <= at_ns;
+		     has_next = event_cursor_next_instant(&next))
+			for (size_t i = 0; i < next.instant.len; i++)
+				view_apply(&v, &next.instant.at[i]);
 		p = view_partition(&v, d->topic, d->partition);
 		if (p && p->leader != told && (p->epoch >= told_epoch || p->epoch < 0)) {
 			history_add_leader(d, p, at_ns);
@@ -185,9 +188,10 @@ static void history_add_leaders(struct history_draft *d, int64_t until_ns,
 			told = p->leader;
 			told_epoch = p->epoch;
 		}
-		if (i == t->len)
+		if (!has_next)
 			break;
 	}
+	event_cursor_release(&next);
 	view_release(&v);
 }
 

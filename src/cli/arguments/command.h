@@ -78,7 +78,7 @@
 	X(TRY_BOOTSTRAP, "try-bootstrap", 0, NULL,                                                            \
 	  "add a start while its first broker is down")                                                       \
 	X(SKIP, "skip", 0, "FAULTS",                                                                          \
-	  "refused-writes,database,restart,deployment,second-instance,poison")                                \
+	  "leave out, with commas: refused-writes, database, restart, deployment, second-instance, poison")   \
 	X(DATA, "data", 0, "MODE", "your folders and volumes: copy, empty or in-place")                       \
 	X(YES, "yes", 'y', NULL, "do not ask before traffic may leave the project")                           \
 	X(ADOPT, "adopt", 0, "PROJECT",                                                                       \

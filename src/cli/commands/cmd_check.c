@@ -306,8 +306,9 @@ static int check_run_scenario(struct check *c, struct err *e)
 	struct cli run = *cli;
 
 	if (!check_is_silent(cli))
-		(void)fprintf(stderr, "wrote %s; to repeat or edit it: kchaos run %s\n",
-			      scenario, scenario);
+		(void)fprintf(stderr, "wrote %s; to repeat or edit it: kchaos run %s%s\n",
+			      scenario, scenario,
+			      cli->sets.len ? ", with the same --set" : "");
 	run.args = &scenario;
 	run.n_args = 1;
 	run.after_run = check_save_path;

@@ -60,6 +60,7 @@ static void setup(void)
 				    .plan = &is.plan,
 				    .requests = &is.records,
 				    .out = &out,
+				    .damaged = &is.f.damaged,
 				    .counts = is.counts,
 				    .horizon_ns = INT64_MAX,
 				    .is_drained = true,
@@ -71,6 +72,8 @@ static void setup(void)
 
 static void forget_result(void)
 {
+	free(is.f.damaged.at);
+	is.f.damaged = (struct damaged_list){0};
 	free(out.groups);
 	text_list_release(&out.dead_letter_topics);
 	out = (struct arrival_finding){.stages = is.found};

@@ -125,7 +125,7 @@ static const struct {
 	 "'kchaos status' has no option '--phase'; see 'kchaos status --help'"},
 	{"status a b", "'kchaos status' does not accept the extra argument 'b'"},
 	{"run a --jsno", "unknown option '--jsno' (did you mean '--json'?)"},
-	{"run a --sed=4", "unknown option '--sed' (did you mean '--seed'?)"},
+	{"run a --seeed=4", "unknown option '--seeed' (did you mean '--seed'?)"},
 	{"run a --frobnicate", "unknown option '--frobnicate'; see 'kchaos --help'"},
 	{"run a --=x", "unknown option '--'; see 'kchaos --help'"},
 	{"run a --js", "unknown option '--js'; see 'kchaos --help'"},
@@ -185,6 +185,11 @@ START_TEST(an_option_given_twice_is_combined_or_refused_by_every_command)
 		struct err e = {0};
 		struct line l;
 		struct cli cli;
+		const struct text_list *const lists[OPTION_COUNT] = {
+			[OPTION_ARRIVES] = &cli.arrives,  [OPTION_HEADER] = &cli.headers,
+			[OPTION_PROGRAM] = &cli.programs, [OPTION_SETUP] = &cli.setup,
+			[OPTION_SET] = &cli.sets,         [OPTION_VARY] = &cli.varied};
+		const struct text_list *all = lists[_i];
 		int rc;
 
 		if (!cli_allows(c, (size_t)_i))
@@ -195,14 +200,7 @@ START_TEST(an_option_given_twice_is_combined_or_refused_by_every_command)
 			ck_assert_str_eq(cli.value[_i], "a");
 			ck_assert_uint_eq(cli.more_compose.len, 1);
 			ck_assert_str_eq(cli.more_compose.items[0], "b");
-		} else if (_i == OPTION_ARRIVES || _i == OPTION_HEADER ||
-			   _i == OPTION_PROGRAM || _i == OPTION_SETUP) {
-			const struct text_list *all = _i == OPTION_ARRIVES ? &cli.arrives
-						      : _i == OPTION_SETUP ? &cli.setup
-						      : _i == OPTION_HEADER
-							      ? &cli.headers
-							      : &cli.programs;
-
+		} else if (all) {
 			ck_assert_msg(rc == 0, "%s", e.msg);
 			ck_assert_uint_eq(all->len, 2);
 			ck_assert_str_eq(all->items[1], "b");
