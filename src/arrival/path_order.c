@@ -165,6 +165,10 @@ static const char *survey_table_writer(const struct path_survey *s, int parent)
 {
 	int first = survey_first_topic(s);
 
+	/* The relay of an outbox may be another process than the one that fills it. */
+	if (parent == FROM_REQUEST && first >= 0 && s->has_several_programs &&
+	    survey_table_before(s, &s->at[first]) >= 0)
+		return NULL;
 	if (parent == FROM_REQUEST)
 		return first < 0 ? NULL : s->at[first].plan.by;
 	return s->at[parent].readers.len == 1 ? s->at[parent].readers.items[0] : NULL;

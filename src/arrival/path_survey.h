@@ -33,6 +33,8 @@ struct path_survey {
 	size_t len;
 	/* The requests that path_survey_find() had. */
 	size_t n_requests;
+	/* The application has several programs on this machine, whose connections to a database look alike. */
+	bool has_several_programs;
 };
 
 void path_survey_find(struct path_survey *s, const struct stage_context *c,

@@ -132,7 +132,7 @@ static void second_instance_on_line(void *arg, const struct container_log_line *
 	output->line(output->arg, line->wall_ns, line->is_stderr, line->text);
 }
 
-int second_instance_stop(struct cluster *c, const struct node *service, bool has_grace,
+int second_instance_stop(struct cluster *c, const struct node *service,
 			 struct instance_output output, struct err *e)
 {
 	struct engine *en = docker_take(c, service, e);
@@ -141,8 +141,7 @@ int second_instance_stop(struct cluster *c, const struct node *service, bool has
 	int rc = second_instance_find(en, service, &s, e);
 
 	if (rc > 0) {
-		rc = docker_result_to_rc(container_stop(en, s.id, has_grace ? -1 : 0, e),
-					 service, e);
+		rc = docker_result_to_rc(container_stop(en, s.id, -1, e), service, e);
 		(void)container_logs(en, s.id, &(struct logs_query){0},
 				     second_instance_on_line, &output, &unread);
 	}

@@ -21,8 +21,8 @@ struct instance_output {
 	void *arg;
 };
 
-/* Stops it, with the service's grace period or without any, and passes on its log. */
-int second_instance_stop(struct cluster *c, const struct node *service, bool has_grace,
+/* Stops it, with the service's grace period, and passes on its log. */
+int second_instance_stop(struct cluster *c, const struct node *service,
 			 struct instance_output output, struct err *e);
 
 /* Returns 1 if there was one. */

@@ -19,8 +19,6 @@
 #define DEPLOY_OVERLAP_NS NS_PER_S
 #define DEPLOY_LOOK_NS    (250 * NS_PER_MS)
 
-enum { DEPLOY_EXIT_KILLED = 137 };
-
 static const struct field deploy_fields[] = {
 	{"second_instance", FIELD_BOOL, 0, "true", NULL,
 	 "first let a second container of each reading service join its groups"},
@@ -33,8 +31,6 @@ struct group_census {
 	/* in the groups of one service */
 	int members;
 	bool is_rebalancing;
-	/* of the whole cluster */
-	size_t all_groups;
 };
 
 struct deployed_reader {
@@ -60,7 +56,6 @@ static struct group_census deploy_count_members(const struct deployed_reader *x)
 	struct view v = {0};
 
 	x->ctx->copy_view(x->ctx->arg, &v);
-	c.all_groups = v.watched ? v.watched->n_groups : 0;
 	for (size_t i = 0; i < x->groups.len; i++) {
 		const struct watched_group *g = watched_group(v.watched,
 							      x->groups.items[i]);
@@ -160,6 +155,20 @@ static int deploy_double(struct deployment *d, size_t i, const struct live_traff
 
 /* ---- the steps ---- */
 
+/* As with a group.id that is different in each instance. */
+static bool deploy_has_new_group(const struct deployed_reader *x)
+{
+	char *name = x->service->name;
+	struct live_traffic t = action_copy_traffic(x->ctx);
+	struct text_list groups = application_groups(
+		x->ctx->plan, &(struct application_parts){.services = {&name, 1}}, &t);
+	bool has = groups.len > x->groups.len;
+
+	text_list_release(&groups);
+	live_traffic_release(&t);
+	return has;
+}
+
 static int deploy_await_join(struct deployed_reader *x, int64_t until_ns, struct err *e)
 {
 	const char *why = NULL;
@@ -172,7 +181,7 @@ static int deploy_await_join(struct deployed_reader *x, int64_t until_ns, struct
 		else if (second_instance_has_ended(x->ctx->cluster, x->service))
 			why = "it ended by itself";
 		else if (clock_now(x->ctx->clock) > until_ns ||
-			 (now.all_groups > x->before.all_groups && !now.is_rebalancing))
+			 (deploy_has_new_group(x) && !now.is_rebalancing))
 			why = "it did not join the groups of the first";
 		else if (deploy_sleep(x->ctx, DEPLOY_LOOK_NS, e) < 0)
 			return -1;
@@ -234,11 +243,8 @@ static void deploy_record_line(void *arg, int64_t wall_ns, bool is_stderr,
 					    text);
 }
 
-/* If the first instance has ignored SIGTERM, the second one is not given the time to do the same. */
 static int deploy_end_instance(struct deployed_reader *x, int64_t until_ns, struct err *e)
 {
-	struct node_state first;
-
 	while (x->has_joined && clock_now(x->ctx->clock) < until_ns) {
 		if (deploy_sleep(x->ctx, DEPLOY_LOOK_NS, e) < 0)
 			return -1;
@@ -247,9 +253,8 @@ static int deploy_end_instance(struct deployed_reader *x, int64_t until_ns, stru
 	}
 	if (x->has_joined && second_instance_has_ended(x->ctx->cluster, x->service))
 		deploy_note_single(x->ctx, x->service->name, "it ended by itself");
-	if (cluster_inspect(x->ctx->cluster, x->service, &first, e) < 0 ||
-	    second_instance_stop(x->ctx->cluster, x->service,
-				 first.exit_code != DEPLOY_EXIT_KILLED,
+	if (second_instance_stop(x->ctx->cluster, x->service,
+
 				 (struct instance_output){deploy_record_line, x}, e) < 0)
 		return -1;
 	deploy_record_line(x, NEVER, false, NULL);

@@ -84,7 +84,8 @@ static bool plan_kills_in_hang_after(const struct plan *p, int phase)
 {
 	for (size_t i = (size_t)phase + 1; i < p->n_phases; i++)
 		for (size_t k = 0; k < p->phases[i].n_actions; k++)
-			if (params_get(&p->phases[i].actions[k].params, "hang"))
+			if (params_get(&p->phases[i].actions[k].params, "hang") &&
+			    !action_text(&p->phases[i].actions[k], "except"))
 				return true;
 	return false;
 }
@@ -93,7 +94,9 @@ static int restart_application_has_subject(struct action_ctx *ctx,
 					   const struct action_plan *a, struct err *e)
 {
 	if (!action_num(a, "hang") && plan_follows_ids_to_one_topic(ctx->plan) &&
-	    plan_kills_in_hang_after(ctx->plan, ctx->phase))
+	    plan_kills_in_hang_after(ctx->plan, ctx->phase) &&
+	    cluster_can(ctx->cluster, &ctx->topology->nodes[0], CAN_PAUSE,
+			&(struct err){0}) == 0)
 		return err_set(
 			e, CODE_NO_EFFECT,
 			"no results of a reader were found, and another kill follows");

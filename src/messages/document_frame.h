@@ -97,6 +97,7 @@
 	X(CLOSE_CALL, "{0} (within its error bar of the limit)", "{0} (у предела, в пределах погрешности)") \
 	X(BUT, "{0}; inconclusive: {1} [{2}]", "{0}; результат не определён: {1} [{2}]") \
 	X(T_WHAT, "what", "что") \
+	X(MADE_BY_ALONE, "Written by kchaos {0}.", "Отчёт составлен kchaos {0}.") \
 	X(MADE_BY, "Written by kchaos {0}; the run began at {1} UTC.", "Отчёт составлен kchaos {0} по данным прогона, начатого {1} UTC.") \
 	X(DEFINITIONS, "Definitions of all values: `docs/explanation/measuring.md` of kchaos.", "Точные определения чисел: `docs/explanation/measuring.md` в kchaos.") \
 	/* charts */ \

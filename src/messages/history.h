@@ -27,7 +27,7 @@
 	X(HISTORY_MEMBER, "member {1} of {0}", "{0} (участник {1})") \
 	X(HISTORY_READ, "read by {0} from {1}", "прочитана консьюмером {0} из {1}") \
 	X(HISTORY_READ_PART, "{0} ({1}) read its record {2}", "{0} ({1}) прочитал её запись {2}") \
-	X(HISTORY_UNREAD, "not read by {0}", "не прочитана консьюмером {0}") \
+	X(HISTORY_UNREAD, "no read by {0} was recorded", "чтение консьюмером {0} не записано") \
 	X(HISTORY_UNFINISHED, "{0} ended before it had finished its work on it", "{0} завершился, не закончив её обработку") \
 	X(HISTORY_GROUP_COMMIT, "group {0} has committed it", "группа {0} зафиксировала её офсет") \
 	X(HISTORY_UNCOMMITTED, "a consumer group has not committed it", "одна из групп консьюмеров его не зафиксировала") \
@@ -38,12 +38,13 @@
 	X(HISTORY_FOUND_AGAIN, "found more than once", "найдена больше одного раза") \
 	X(HISTORY_FOUND_PART, "{0} of its {1} records found with read_committed, such as {2}", "с read_committed найдено её записей: {0} из {1}, например {2}") \
 	X(HISTORY_COPY_FOUND, "its copy {0} was found", "её копия {0} найдена") \
-	X(HISTORY_COPY_MISSING, "its copy {0} was not found", "её копия {0} не найдена") \
+	X(HISTORY_COPY_MISSING, "its copy {0} is not among the verified records", "её копии {0} нет среди проверенных записей") \
 	X(HISTORY_BESIDE, "{0}, beside the path", "{0} (вне пути)") \
 	X(HISTORY_MISSING, "missing in {0}", "нет: {0}") \
 	X(HISTORY_TOO_FEW, "only {1} of its {2} copies found in {0}", "{0}: найдено копий: {1} из {2}") \
 	X(HISTORY_PASSES_ON, "not in {0}, which passes ids on", "нет на этапе «{0}», который передаёт идентификаторы дальше") \
 	X(HISTORY_UNVERIFIED, "not found, but not all that was written to {0} could be read", "не найдено, но прочитать удалось не всё: {0}") \
+	X(HISTORY_NO_IDS, "no id at all was found in {0}", "{0}: не найдено ни одного идентификатора") \
 	X(HISTORY_LOG_START, "the log now begins at offset {0}", "лог теперь начинается с офсета {0}") \
 	X(HISTORY_COMPACTED, "the topic is compacted", "топик уплотняется") \
 	X(HISTORY_OFFSET_TAKEN, "its offset now has record {0}", "по её офсету теперь запись {0}") \

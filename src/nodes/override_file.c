@@ -50,15 +50,32 @@ static bool service_mount_entries(struct service *s, const struct mount_map *fol
 	return s->spec.n_mounts < SPLIT_MOUNTS_MAX;
 }
 
+/* A writable folder may hold data, which a run copies only as a whole mount. Its files alone can be made read-only. */
+static bool service_protect_entries(struct service *s, size_t first, const char *path)
+{
+	for (size_t i = first; i < s->spec.n_mounts; i++) {
+		struct mount_map *m = &s->spec.mounts[i];
+
+		if (!path_is_dir(m->source))
+			m->is_read_only = true;
+		else if (!m->is_read_only &&
+			 mounts_find(s->spec.mounts, s->spec.n_mounts, path) != m)
+			return false;
+	}
+	return true;
+}
+
 static bool service_split_mount(struct service *s, size_t i, const char *path)
 {
 	struct mount_map old = s->spec.mounts[i];
+	size_t kept = --s->spec.n_mounts;
 	bool is_done;
 
-	s->spec.n_mounts--;
 	memmove(s->spec.mounts + i, s->spec.mounts + i + 1,
 		(s->spec.n_mounts - i) * sizeof(old));
-	is_done = path_below(old.target, path) || service_mount_entries(s, &old);
+	is_done = path_below(old.target, path) ||
+		  (service_mount_entries(s, &old) &&
+		   service_protect_entries(s, kept, path));
 	FREE_TEXTS(old.source, old.target, old.options, old.propagation, old.subpath);
 	return is_done;
 }
@@ -119,7 +136,7 @@ int service_override_file(struct service *s, const char *path,
 	     !service_mounts_are_plain(s) || !service_unmount(s, path)))
 		rc = err_set(
 			e, CODE_SET_REFUSED,
-			"a copy of %s cannot be kept apart from your files; mount that file alone, outside other mounts",
+			"a copy of %s cannot be kept apart from your files; mount that file alone, outside other mounts, or its folder read-only",
 			path);
 	if (rc == 0) {
 		properties_append(&text, settings);

@@ -93,6 +93,14 @@ static bool readback_lacks_rows(const struct readback_counts *c)
 	       c->in_found + c->in_order < c->in_events;
 }
 
+static bool run_has_torn_arrivals(const struct run *run)
+{
+	for (size_t i = 0; i < run->n_ledgers; i++)
+		if (run->ledgers[i].kind == LEDGER_ARRIVED && run->ledgers[i].torn_bytes)
+			return true;
+	return false;
+}
+
 void run_check_readback_rows(struct run *run)
 {
 	const struct plan *plan = &run->header.plan;
@@ -104,6 +112,8 @@ void run_check_readback_rows(struct run *run)
 		if (ev->kind == EVENT_SETTLED &&
 		    readback_lacks_rows(&topics[readback_topic_index(plan, ev->topic)]))
 			ev->complete = ev->up = false;
+		if (ev->kind == EVENT_ARRIVAL && run_has_torn_arrivals(run))
+			ev->up = false;
 	}
 	free(topics);
 }

@@ -121,6 +121,7 @@ static int path_search_find(struct path_search *s, struct running_scenario *r,
 	path_search_name_writers(s, r);
 	for (size_t i = 0; !s->decides_roles && i < s->survey.len; i++)
 		s->survey.at[i].plan.role = STAGE_UNDECIDED;
+	s->survey.has_several_programs = r->plan->n_programs > 1;
 	path_survey_arrange(&s->survey, s->plan);
 	if (!path_first_topic(s->plan))
 		log_warning(

@@ -158,7 +158,8 @@ static void running_log_action(struct running_scenario *r, const struct event *e
 	char *line = action_line(r->plan, r->topology, ev);
 	bool is_detail = ev->step == STEP_UNDONE ||
 			 (ev->step == STEP_REQUESTED &&
-			  action_traits(ev->name) & ACTION_WAITS);
+			  action_traits(ev->name) & (ACTION_WAITS | ACTION_STOPS_CLIENTS |
+						     ACTION_STARTS_CLIENTS));
 
 	/* The many phases of `check` would bury the path and the warnings. */
 	if (line && is_detail && plan_start_phase(r->plan) >= 0)

@@ -101,6 +101,8 @@ def compare_rows(r: Reports, name: str, kind: str, bars: list[Bar], is_watched: 
         row, column = re.search(rf"^{label} +({ROW})", report, re.MULTILINE), re.search(scale, report)
         if where == "the screen" and not column and is_about_application(json.loads(r.results)):
             continue  # the findings took its room
+        if where == "the screen" and is_watched and not row and re.search(r"and \d+ more of yours", report):
+            continue  # it is only counted
         if not row or not column:
             yield f"{where} has no row of {name}"
             continue

@@ -313,7 +313,10 @@ static void hop_judge_readers(const struct hop *h, const struct captured_client 
 	struct application_client *c;
 	struct client_problem *p;
 
-	if (h->writers.lost || !topic_is_committed(h->f, topic))
+	/* A writer that ignores failed sends may have lost the rest, too: a reader that lags meets a fault with old ids. */
+	if (h->writers.lost ||
+	    (h->writers.first && hop_lost_to(h, ACTION_REFUSES_WRITES)) ||
+	    !topic_is_committed(h->f, topic))
 		lost = 0;
 	if (!u.first)
 		u = topic_users_of(h->a, topic, &h->w->arrives[h->to], NULL);
@@ -346,6 +349,18 @@ static struct application_client *path_entry(struct application *a,
 
 	return u.first ? topic_users_blamed(a, &u, topic)
 		       : application_entry(a, message_text(w->name));
+}
+
+/* Of a table that needs no reader. Unless the path names its writer, a relay is not taken for it. */
+static struct application_client *hop_table_writer(const struct hop *h)
+{
+	for (size_t i = 0; !h->w->arrives[h->to].by && i < h->w->n_arrives; i++)
+		if (h->w->arrives[i].kind == STAGE_TOPIC &&
+		    stage_source(h->w, i) == FROM_REQUEST &&
+		    stage_parent(h->w, i) != FROM_REQUEST &&
+		    h->f->run->header.plan.n_programs > 1)
+			return application_entry(h->a, arrival_stage_name(h->w, h->to));
+	return path_entry(h->a, h->w);
 }
 
 /* What is wrong with the stage itself. Copies are named where they begin. */
@@ -396,7 +411,7 @@ static void hop_judge(struct hop *h)
 		application_add_unseen(h->a, MESSAGE_PLAIN(APP_UNSEEN_WHERE));
 	else if (lost && to->kind == STAGE_TABLE && !to->is_unplaced)
 		client_add_problem(
-			path_entry(h->a, h->w), PROBLEM_UNCHECKED_WRITE, lost,
+			hop_table_writer(h), PROBLEM_UNCHECKED_WRITE, lost,
 			MESSAGE(APP_UNCHECKED_WRITE, arrival_stage_name(h->w, h->to)))
 			->example = hop_lost_example(h, ACTION_FAILS_DATABASE);
 	if (h->ids->stages[h->to].is_emptied && !stage_is_last(h->w, h->to))

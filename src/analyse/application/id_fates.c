@@ -175,6 +175,31 @@ static bool log_may_lack_line(const struct id_lookup *t, const struct scheduled_
 		ns_max(r->sent_ns, r->done_ns) > t->last_sent_ns[stage]);
 }
 
+/* It is in the table before a topic whose writer has ended for good, and had no time to pass it on. */
+static bool request_awaits_relay(const struct id_lookup *t,
+				 const struct scheduled_record *r, size_t stage)
+{
+	const struct stage_plan *s = &t->plan->arrives[stage];
+	int parent = stage_parent(t->plan, stage);
+
+	if (s->kind != STAGE_TOPIC || !s->by || parent == FROM_REQUEST ||
+	    t->plan->arrives[parent].kind != STAGE_TABLE || !t->counts[r->seq][parent])
+		return false;
+	for (size_t i = 0; i < t->f->n_exits; i++) {
+		const struct exit_finding *x = &t->f->exits[i];
+		const char *name = x->program ? x->program
+					      : topology_name(&t->f->run->header.topology,
+							      x->node);
+
+		if (name && strcmp(name, s->by) == 0 && x->started_ns == NEVER &&
+		    r->sent_ns > x->at_ns - FAULT_AHEAD_NS &&
+		    (findings_poison_ns(t->f) == NEVER ||
+		     x->at_ns < findings_poison_ns(t->f)))
+			return true;
+	}
+	return false;
+}
+
 /* Of an id that a stage lacks. A relay may die with a reader. */
 static enum id_fate lookup_missing(const struct id_lookup *t,
 				   const struct scheduled_record *r, size_t stage)
@@ -191,6 +216,8 @@ static enum id_fate lookup_missing(const struct id_lookup *t,
 	if (stage_parent(t->plan, stage) == FROM_REQUEST &&
 	    t->plan->arrives[stage].kind == STAGE_TOPIC)
 		return gone;
+	if (request_awaits_relay(t, r, stage))
+		return FATE_ON_ITS_WAY;
 	if (t->is_uncommitted[r->seq])
 		return findings_poison_ns(t->f) == NEVER ||
 				       request_precedes_fault(t->f, r)

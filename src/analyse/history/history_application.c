@@ -28,7 +28,8 @@ static void history_add_found(struct history_draft *d, struct message place,
 			      : MESSAGE(HISTORY_FOUND_IN, place));
 }
 
-static void history_add_stage(struct history_draft *d, size_t stage, uint32_t count)
+static void history_add_stage(struct history_draft *d, size_t stage, uint32_t count,
+			      bool has_ids)
 {
 	const struct event *ev = history_stage_event(d, stage);
 	struct message name = arrival_stage_name(d->plan, stage);
@@ -43,6 +44,9 @@ static void history_add_stage(struct history_draft *d, size_t stage, uint32_t co
 	else if (d->plan->arrives[stage].role == STAGE_PASSES_ON)
 		history_add(d, HISTORY_AT_END, HISTORY_NOTE,
 			    MESSAGE(HISTORY_PASSES_ON, name));
+	else if (!has_ids && d->plan->arrives[stage].role != STAGE_KEEPS)
+		history_add(d, HISTORY_AT_END, HISTORY_UNVERIFIED,
+			    MESSAGE(HISTORY_NO_IDS, name));
 	else if (ev && (ev->complete || ev->offset > d->out.under_way.to_ns))
 		history_add(d, HISTORY_AT_END, HISTORY_MISSING,
 			    MESSAGE(HISTORY_MISSING, name));
@@ -54,18 +58,21 @@ static void history_add_stage(struct history_draft *d, size_t stage, uint32_t co
 static void history_add_stages(struct history_draft *d)
 {
 	uint32_t counts[ARRIVED_AS_FAILED + STAGES_MAX] = {0};
+	bool has_ids[STAGES_MAX] = {false};
 	struct ledger_cursor at = {0};
 	struct arrived row;
 
 	for (const uint8_t *p;
 	     (p = ledger_next_row(d->run, LEDGER_ARRIVED, ANY_WORKLOAD, &at));) {
 		arrived_unpack(&row, p);
+		if (row.workload == d->out.ref.workload && row.stage < STAGES_MAX)
+			has_ids[row.stage] = true;
 		if (row.workload == d->out.ref.workload && row.seq == d->out.ref.number &&
 		    row.stage < ARRAY_LEN(counts))
 			counts[row.stage] = row.count;
 	}
 	for (size_t i = 0; i < d->plan->n_arrives && i < STAGES_MAX; i++)
-		history_add_stage(d, i, counts[i]);
+		history_add_stage(d, i, counts[i], has_ids[i]);
 	for (size_t i = ARRIVED_BESIDE; i < ARRIVED_BESIDE + TOPICS_BESIDE_MAX; i++) {
 		const struct event *ev = counts[i] ? history_stage_event(d, i) : NULL;
 

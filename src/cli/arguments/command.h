@@ -24,7 +24,7 @@
 	X(RM, "rm", 0, NULL,                                                                                  \
 	  "stay until Ctrl-C or the end of piped input, then remove the cluster")                             \
 	X(STRICT, "strict", 0, NULL,                                                                          \
-	  "inconclusive if a value is closer to its limit than its error bar")                                \
+	  "inconclusive if a limit is within a value's error bar")                                            \
 	X(COMPLETE, "complete", 0, NULL, "inconclusive if any part was not checked")                          \
 	X(RETRY, "retry", 0, "N",                                                                             \
 	  "repeat, at most N times, a run that a busy machine or a missed query spoilt")                      \
@@ -67,8 +67,8 @@
 	X(RECORDS, "records", 0, "N", "number of records of the load test")                                   \
 	X(STEP, "step", 0, NULL,                                                                              \
 	  "wait for Enter after each step, and show the address of the Kafka UI")                             \
-	X(DATABASE, "database", 0, "SERVICES",                                                                \
-	  "services that fail, with commas (default: known databases)")                                       \
+	X(DATABASE, "database", 0, "NAMES",                                                                   \
+	  "services that fail, with commas (default: databases)")                                             \
 	X(EXACTLY_ONCE, "exactly-once", 0, NULL,                                                              \
 	  "fail if a reader processes a record twice")                                                        \
 	X(ID_FROM, "id-from", 0, "MEMBER",                                                                    \

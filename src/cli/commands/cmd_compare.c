@@ -28,6 +28,16 @@ static int cmd_compare_print(const struct cli *cli, const struct loaded_run *run
 	return worse && cli->count[OPTION_REGRESSION] ? EXIT_WORSE : 0;
 }
 
+static int cmd_compare_judge_series(const struct run_series *s)
+{
+	if (run_series_is_worse(s))
+		return EXIT_WORSE;
+	return s->unfinished.len || s->n_variants < 2 ||
+			       s->variants[s->n_variants - 1].len < 2
+		       ? verdict_exit_code(VERDICT_INCONCLUSIVE)
+		       : 0;
+}
+
 static int cmd_compare_series(const struct cli *cli, struct err *e)
 {
 	struct run_series s;
@@ -38,7 +48,7 @@ static int cmd_compare_series(const struct cli *cli, struct err *e)
 			       "'--json' compares single runs: name those in '%s'",
 			       cli->args[0]);
 	run_series_open(&s, cli->args[0], cli_rigour(cli));
-	rc = cli->count[OPTION_REGRESSION] && run_series_is_worse(&s) ? EXIT_WORSE : 0;
+	rc = cli->count[OPTION_REGRESSION] ? cmd_compare_judge_series(&s) : 0;
 	if (s.len)
 		series_print(&s);
 	else

@@ -17,16 +17,18 @@
 
 enum { SERIES_FAILURES_IN_TURN = 2, SERIES_EXIT_ERROR = 3 };
 
+static const int series_endings[] = {SIGINT, SIGTERM, SIGHUP};
+
 /* Those that a shell or nohup has set to be ignored stay ignored. */
 static void series_fill_ending_signals(sigset_t *set)
 {
-	static const int ending[] = {SIGINT, SIGTERM, SIGHUP};
 	struct sigaction now;
 
 	(void)sigemptyset(set);
-	for (size_t i = 0; i < ARRAY_LEN(ending); i++)
-		if (sigaction(ending[i], NULL, &now) == 0 && now.sa_handler != SIG_IGN)
-			(void)sigaddset(set, ending[i]);
+	for (size_t i = 0; i < ARRAY_LEN(series_endings); i++)
+		if (sigaction(series_endings[i], NULL, &now) == 0 &&
+		    now.sa_handler != SIG_IGN)
+			(void)sigaddset(set, series_endings[i]);
 	(void)sigaddset(set, SIGCHLD);
 }
 
@@ -38,8 +40,23 @@ void series_begin(struct series_runner *r, const struct cli *cli)
 	(void)pthread_sigmask(SIG_BLOCK, &r->signals, &r->mask_before);
 }
 
+bool series_was_interrupted(struct series_runner *r)
+{
+	sigset_t pending;
+	siginfo_t info;
+
+	for (size_t i = 0; i < ARRAY_LEN(series_endings); i++)
+		while (sigismember(&r->signals, series_endings[i]) == 1 &&
+		       sigpending(&pending) == 0 &&
+		       sigismember(&pending, series_endings[i]) == 1 &&
+		       os_wait_signal(&r->signals, &info) > 0)
+			r->is_interrupted = true;
+	return r->is_interrupted;
+}
+
 void series_end(struct series_runner *r)
 {
+	(void)series_was_interrupted(r);
 	(void)pthread_sigmask(SIG_SETMASK, &r->mask_before, NULL);
 }
 
@@ -212,6 +229,8 @@ int series_run(struct series_runner *r, const struct cli *cli, struct series_tur
 	pid_t child;
 	int code;
 
+	if (series_was_interrupted(r))
+		return SERIES_EXIT_ERROR;
 	(void)fflush(NULL);
 	child = fork();
 	if (child == 0)

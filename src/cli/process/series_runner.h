@@ -57,6 +57,9 @@ void series_announce(const struct series_runner *r, const char *fmt, ...)
 int series_run(struct series_runner *r, const struct cli *cli, struct series_turn turn,
 	       struct err *e);
 
+/* Also by a signal that came between two runs. */
+bool series_was_interrupted(struct series_runner *r);
+
 bool exit_code_is_verdict(int code);
 /* What has made two runs fail in turn will make the next one fail, too. */
 bool series_is_stuck(const struct series_runner *r);

@@ -36,11 +36,13 @@ struct fix_trial {
 	struct strbuf measured;
 	/* why the last run did not count as a pass; or NULL */
 	char *why;
+	/* An expectation that the first run failed has not failed in the last one. */
+	bool has_improved;
 };
 
-static bool fix_trials_have_time(const struct fix_trials *t)
+static bool fix_trials_have_time(struct fix_trials *t)
 {
-	return !t->runner.is_interrupted && !series_is_stuck(&t->runner) &&
+	return !series_was_interrupted(&t->runner) && !series_is_stuck(&t->runner) &&
 	       clock_now(&t->runner.clock) + series_each_ns(&t->runner) <= t->until_ns;
 }
 
@@ -76,6 +78,9 @@ static void fix_trial_note_value(struct fix_trial *x, const struct loaded_run *f
 static enum trial_outcome fix_trial_judge(const struct fix_trials *t, struct fix_trial *x,
 					  const struct loaded_run *run)
 {
+	for (size_t i = 0; i < run->v.len && i < t->failed.v.len; i++)
+		x->has_improved |= t->failed.v.expect_result[i].verdict == VERDICT_FAIL &&
+				   run->v.expect_result[i].verdict != VERDICT_FAIL;
 	x->runs++;
 	x->passes += run->v.overall == VERDICT_PASS;
 	x->why = run->v.overall == VERDICT_PASS ? fix_objection(&t->failed.f, &run->f)
@@ -137,10 +142,11 @@ static void fix_trials_confirm(struct fix_trials *t, const char *label)
 		(void)tree_add(
 			&t->told, BLOCK_PARAGRAPH,
 			"Not proven: the scenario also passed 1 of 2 times without a change. Compare more runs with '--vary'.");
-	else if (outcome == TRIAL_OPEN)
-		(void)tree_add(&t->told, BLOCK_PARAGRAPH,
-			       "Not proven: the failure was not seen a second time (%s).",
-			       same.why);
+	else if (outcome == TRIAL_OPEN || same.has_improved)
+		(void)tree_add(
+			&t->told, BLOCK_PARAGRAPH,
+			"Not proven: the same failure was not seen a second time (%s).",
+			same.why);
 	else
 		tree_add(&t->told, BLOCK_PARAGRAPH,
 			 "Measured fix: run %s. Without it, the scenario failed 2 of 2.",

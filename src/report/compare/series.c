@@ -21,16 +21,18 @@ char *series_run_dir(const char *dir, size_t variant, size_t round)
 	return path;
 }
 
+/* Up to its last run, also if an earlier one is missing. */
 static size_t series_count_rounds(const char *dir, size_t variant)
 {
-	for (size_t round = 0;; round++) {
-		char *path = series_run_dir(dir, variant, round);
-		bool exists = path_is_dir(path);
+	size_t n = 0;
 
+	for (size_t round = 0; round < SERIES_RUNS_MAX; round++) {
+		char *path = series_run_dir(dir, variant, round);
+
+		n = path_is_dir(path) ? round + 1 : n;
 		free(path);
-		if (!exists)
-			return round;
 	}
+	return n;
 }
 
 bool dir_has_series(const char *dir)

@@ -155,10 +155,13 @@ void write_appendix(struct writer *w)
 	if (zero.en)
 		(void)tree_add(w->tree, BLOCK_PARAGRAPH, "%s",
 			       message_in(&zero, w->lang));
-	message_release(&zero);
 	(void)clock_format_wall(wall, sizeof(wall), h->wall_start_ns);
-	w_paragraph(
-		w, MSG_MADE_BY,
-		VALUES(w_name(w, h->kchaos), w_keepf(w, "%.10s %.8s", wall, wall + 11)));
+	if (zero.en)
+		w_paragraph(w, MSG_MADE_BY_ALONE, VALUES(w_name(w, h->kchaos)));
+	else
+		w_paragraph(w, MSG_MADE_BY,
+			    VALUES(w_name(w, h->kchaos),
+				   w_keepf(w, "%.10s %.8s", wall, wall + 11)));
+	message_release(&zero);
 	tree_close(w->tree);
 }

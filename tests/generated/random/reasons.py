@@ -61,7 +61,7 @@ class Claims:
         self.workload = service.workload
         self.plane = service.plane
         self.part = part
-        self.is_application = self.plane in ("http", "command")
+        self.is_application = self.plane in ("http", "command", "record")
         self.asks_controller = self.plane in ("describe", "admin")
         self.needs_isr = self.plane != "produce" or self.workload["acks"] == "all"
         self.brokers = self.run.ids("broker")
@@ -92,7 +92,9 @@ class Claims:
         if self.plane in ("produce", "consume", "new-client"):
             return [(self.workload["topic"], self.part)]
         if self.is_application:
-            topics = [topic["name"] for topic in self.run.plan["topics"]]
+            # Any topic of the cluster may be the application's.
+            names = {event["topic"] for event in self.run.events("partition")}
+            topics = sorted(name for name in names if not name.startswith("__"))
             return [(topic, n) for topic in topics for n in self.cluster.partitions(topic)]
         return self.coordinators
 
@@ -418,7 +420,8 @@ class Claims:
     def refused(self) -> Spans:
         """A record got an error about its size, its content or a permission."""
         codes = {10, 18, 29, 30, 31, 32, 44, 53, 87}
-        return only_if(any(row.error in codes for row in self.service.rows))
+        by_fault = only_if(self.is_application, self.cluster.under(("refuse-writes",)))
+        return by_fault | only_if(any(row.error in codes for row in self.service.rows))
 
     def fenced(self) -> Spans:
         return only_if(any(row.error in {-144, 47, 90} for row in self.service.rows))

@@ -647,6 +647,8 @@ def check_expectation(expectation: Expectation, reported: Json, remarks: Remarks
     if verdict == "inconclusive":
         has_ground = expectation.has_ground(reported["code"], allowed)
         remarks.hold(has_ground, f"{label}, but the recording does not show {reported['code']}")
+    elif reported.get("accepted"):
+        remarks.hold(allowed.may_fail, f"{label} only by `accept`, but by the recording: {allowed.value}")
     else:
         is_allowed = allowed.may_pass if verdict == "pass" else allowed.may_fail
         remarks.hold(is_allowed, f"{label}, but by the recording: {allowed.value}")

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Five readers are deployed again. Only the one that drops its work on SIGTERM fails; their logs are the truth.
 # Covers: src/fault/deploy src/fault/application_parts src/cluster/second_instance tests/data/applications/deployment/
+# Covers: src/cli/commands/cmd_history
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -24,6 +25,8 @@ run readers "$work/project/deployment.yaml"
 check "the run fails" is "$rc" 1 readers
 check "for what one reader has dropped: $(problems 'not p["risk"]')" test "$(problems 'not p["risk"]')" = \
 	"hasty:early-commit:$(logged hasty dropped | uniq | wc -l)"
+check "the history of a dropped id shows it missing" grep -q "missing in" \
+	<("$KCHAOS" history "$work/readers" "$(logged hasty dropped | grep -om1 'kc[0-9a-z]*')")
 check "its fix is about SIGTERM" says "Fix: on SIGTERM and when partitions are revoked"
 check "what is done twice is a warning" test "$(problems 'p["count"] and "abrupt" in c["name"]' | cut -d: -f2)" = processed-twice
 check "ignoring SIGTERM is a warning" test "$(problems 'p["kind"] == "ignores-sigterm"')" = deaf:ignores-sigterm:0

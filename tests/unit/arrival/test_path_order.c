@@ -108,11 +108,31 @@ START_TEST(the_topics_of_two_readers_are_branches)
 }
 END_TEST
 
+START_TEST(a_relay_among_programs_is_not_the_writer_of_its_outbox)
+{
+	struct workload_plan w = {0};
+	struct path_survey s = {.has_several_programs = true};
+
+	add_topic(&s, "orders", 10, "relay", "billing");
+	add_table(&s, "outbox",
+		  (struct surveyed_place){.delayed_topics = 1, .delays_responses = true});
+	path_survey_arrange(&s, &w);
+	ck_assert_uint_eq(w.n_arrives, 2);
+	ck_assert_ptr_null(w.arrives[0].by);
+	ck_assert_str_eq(w.arrives[1].by, "relay");
+	for (size_t i = 0; i < w.n_arrives; i++)
+		stage_plan_release(&w.arrives[i]);
+	free(w.arrives);
+	path_survey_release(&s);
+}
+END_TEST
+
 static Suite *path_order_suite(void)
 {
 	Suite *s = suite_create("arrival/path_order");
 	TCase *tc = tcase_create("core");
 
+	tcase_add_test(tc, a_relay_among_programs_is_not_the_writer_of_its_outbox);
 	tcase_add_test(tc, the_topics_of_two_readers_are_branches);
 	tcase_add_test(tc, each_place_follows_what_it_waits_for);
 	tcase_add_loop_test(tc,

@@ -256,12 +256,12 @@ static const struct {
 	{12, 1, text_of, "produce writer11", "with the same line"},
 	{13, 1, text_of, "produce writer00      +12", "produce writer12  "},
 	{1, 12, page_of, "<div class=\"lane served\">", "<details class=\"group"},
-	{1, 13, page_of, "13 / 13: ", "type=\"search\""},
+	{1, 13, page_of, "13 / 13: ", "class=\"search\""},
 	{1, 13, page_of, "<span>topic00/12</span>", "<span>topic00/13</span>"},
 	{12, 1, page_of, "<span>writer11</span>", "<details class=\"group"},
 	{13, 1, page_of, "<details class=\"group of-served\">",
 	 "<details class=\"group of-node"},
-	{13, 1, page_of, "type=\"search\"", "<details class=\"group of-part"},
+	{13, 1, page_of, "class=\"search\"", "<details class=\"group of-part"},
 };
 
 START_TEST(many_are_told_together_and_few_as_ever)

@@ -273,7 +273,7 @@ START_TEST(a_long_message_is_cut)
 		strbuf_addch(&text, 'x');
 	diags_report(&d, CODE_MISTAKE, NULL, "%s", strbuf_text(&text));
 	diags_plain(&d, &out);
-	ck_assert_uint_eq(out.len, strlen("error: ") + 800 + strlen("…\n"));
+	ck_assert_uint_eq(out.len, strlen("error: ") + 900 + strlen("…\n"));
 	strbuf_release(&text);
 	strbuf_release(&out);
 	diags_release(&d);

@@ -882,12 +882,51 @@ static void add_acceptance_tests(TCase *t)
 		t, accepted_losses_bring_back_the_doubt_about_buffered_requests, 0, 2);
 }
 
+/* The worker lags, so it loses old ids when its writes are refused; it is killed soon after. */
+START_TEST(a_reader_that_ignores_failed_sends_is_not_blamed_for_its_commits)
+{
+	static char refuse[] = "refuse-writes", *written[] = {worker};
+	struct stage_plan stages[] = {{.kind = STAGE_TOPIC, .target = orders},
+				      {.kind = STAGE_TOPIC, .target = worker}};
+	struct workload_plan requests = {.name = api, .arrives = stages, .n_arrives = 2};
+	struct arrival_stage_finding found[] = {{0}, {.lost = 206}};
+	struct arrival_group missing[] = {
+		{{DAMAGE_LOST, 173, AT(30), AT(59), 0}, .stage = 1},
+		{{DAMAGE_LOST, 33, AT(55), AT(57), (int)f.n_actions}, .stage = 1}};
+	struct arrival_finding ids = {.stages = found, .groups = missing, .n_groups = 2};
+	int32_t worker_id = topology_any_by_name(&run.header.topology, worker)->id;
+	struct watch_finding group = {.name = worker,
+				      .is_group = true,
+				      .is_measured = true,
+				      .drained = WATCH_YES,
+				      .topics = {topics, 1}};
+	struct client_group member = {.name = worker, .commits = 5};
+	struct captured_client *reader = add_client(worker);
+
+	add_action(refuse, &worker_id, 55);
+	add_action(kill_kind, &worker_id, 60);
+	reader->fetches = true;
+	reader->topics_read = group.topics;
+	reader->topics_written = (struct text_list){written, 1};
+	reader->acks = USED_ACKS_ALL;
+	reader->groups = &member;
+	reader->n_groups = 1;
+	run.header.plan.workloads = &requests;
+	f.arrivals = &ids;
+	f.watches = &group;
+	f.n_arrivals = f.n_watches = 1;
+	assert_problems("worker: unchecked-send");
+}
+END_TEST
+
 static Suite *application_suite(void)
 {
 	Suite *s = suite_create("analyse/application/application");
 	TCase *t = tcase_create("clients");
 
 	tcase_add_checked_fixture(t, begin, end);
+	tcase_add_test(t,
+		       a_reader_that_ignores_failed_sends_is_not_blamed_for_its_commits);
 	tcase_add_test(t, records_are_counted_as_their_requests);
 	tcase_add_loop_test(t, a_reader_that_passes_the_poison_record_on_is_not_stuck, 0,
 			    2);

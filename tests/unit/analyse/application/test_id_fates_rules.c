@@ -504,12 +504,32 @@ START_TEST(what_a_table_of_unknown_order_lacks_is_no_dual_write)
 }
 END_TEST
 
+START_TEST(rows_wait_for_a_relay_that_has_ended)
+{
+	struct exit_finding exit = {.program = app, .at_ns = S(15), .started_ns = NEVER};
+
+	path("tk", "-a");
+	is.stages[1].by = app;
+	FATE("10", "lost at b");
+	is.f.exits = &exit;
+	is.f.n_exits = 1;
+	FATE("10", "unverified, on its way");
+	exit.started_ns = S(30);
+	FATE("10", "lost at b");
+	exit.started_ns = NEVER;
+	exit.at_ns = S(100);
+	FATE("10", "lost at b");
+	is.f.exits = NULL;
+}
+END_TEST
+
 static Suite *id_fates_rules_suite(void)
 {
 	Suite *s = suite_create("analyse/application/id_fates_rules");
 	TCase *tc = tcase_create("all");
 
 	tcase_add_checked_fixture(tc, setup, teardown);
+	tcase_add_test(tc, rows_wait_for_a_relay_that_has_ended);
 	tcase_add_loop_test(
 		tc,
 		copies_are_usual_only_if_more_than_a_tenth_of_undisturbed_requests_have_them,
