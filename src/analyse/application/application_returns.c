@@ -160,6 +160,18 @@ static bool client_was_kept_out(const struct findings *f,
 	return false;
 }
 
+/* The reader of a retry topic sleeps until its record is due, for up to max.poll.interval.ms. */
+static bool client_may_await_retry(const struct captured_client *seen, struct span s)
+{
+	if (!seen || !seen->n_groups || !seen->topics_read.len ||
+	    span_ns(s) > seen->groups[0].rebalance_timeout_ms * NS_PER_MS)
+		return false;
+	for (size_t i = 0; i < seen->topics_read.len; i++)
+		if (!topic_is_for_retries(seen->topics_read.items[i]))
+			return false;
+	return true;
+}
+
 /* Decides whether a client is gone, by a part `s` of an outage that it did not end by itself. `group`: the one whose
  * offsets show the outage; NULL: the capture does. */
 static void client_decide_comeback(const struct findings *f, struct application_client *c,
@@ -196,6 +208,8 @@ static void client_decide_comeback(const struct findings *f, struct application_
 					    message_duration(whole_ns)));
 	else if (client_was_kept_out(f, c->seen, s))
 		client_set_doubt(c, MESSAGE(RECOVERED_KEPT_OUT, message_copy(&c->name)));
+	else if (client_may_await_retry(c->seen, s))
+		client_set_doubt(c, MESSAGE(RECOVERED_MAY_WAIT, message_copy(&c->name)));
 	else if (group)
 		client_set_gone(c,
 				MESSAGE(APP_GROUP_NEVER_BACK, message_text(group->name),

@@ -38,6 +38,11 @@ static inline bool topic_is_of_framework(const char *name)
 /* How the headers begin that Spring gives to a record which it retries. */
 #define RETRY_HEADERS "retry_topic-"
 
+static inline bool topic_is_for_retries(const char *topic)
+{
+	return str_mentions(topic, "retry");
+}
+
 /* As Spring names the last topic of its retries. */
 static inline bool topic_has_dlt_suffix(const char *name)
 {
@@ -48,7 +53,7 @@ static inline bool topic_has_dlt_suffix(const char *name)
  * retries get the same headers, so the name can speak against them. */
 static inline bool header_marks_dead_letter(const char *header, const char *topic)
 {
-	if (str_starts(header, RETRY_HEADERS) || str_mentions(topic, "retry"))
+	if (str_starts(header, RETRY_HEADERS) || topic_is_for_retries(topic))
 		return topic_has_dlt_suffix(topic) &&
 		       (str_starts(header, RETRY_HEADERS) ||
 			str_starts(header, "kafka_dlt-"));

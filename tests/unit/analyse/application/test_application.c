@@ -919,12 +919,29 @@ START_TEST(a_reader_that_ignores_failed_sends_is_not_blamed_for_its_commits)
 }
 END_TEST
 
+START_TEST(the_reader_of_a_retry_topic_may_sleep_for_its_poll_interval)
+{
+	static char retry[] = "orders-retry-2", *read[] = {retry};
+	struct client_group member = {.name = worker,
+				      .rebalance_timeout_ms = _i ? 60000 : 300000};
+
+	clients[0].topics_read = (struct text_list){read, 1};
+	clients[0].groups = &member;
+	clients[0].n_groups = 1;
+	add_pause(20, 140, true);
+	assert_problems(_i ? "api: never-back" : "");
+	assert_recovered(_i ? VERDICT_FAIL : VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
 static Suite *application_suite(void)
 {
 	Suite *s = suite_create("analyse/application/application");
 	TCase *t = tcase_create("clients");
 
 	tcase_add_checked_fixture(t, begin, end);
+	tcase_add_loop_test(
+		t, the_reader_of_a_retry_topic_may_sleep_for_its_poll_interval, 0, 2);
 	tcase_add_test(t,
 		       a_reader_that_ignores_failed_sends_is_not_blamed_for_its_commits);
 	tcase_add_test(t, records_are_counted_as_their_requests);
