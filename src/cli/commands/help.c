@@ -127,7 +127,7 @@ static void help_of_program(struct strbuf *out)
 		out,
 		"\nexit codes: 0 every expectation holds, 1 an expectation failed,\n"
 		"2 incorrect usage or scenario, 3 problem of the environment, 4 inconclusive,\n"
-		"130 interrupted (faults are reverted); a code such as [K414]: kchaos explain K414\n");
+		"130 interrupted (faults are reverted); codes like [K414]: kchaos explain K414\n");
 }
 
 void cli_help(FILE *out, const struct command *command)

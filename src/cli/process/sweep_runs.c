@@ -6,6 +6,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "cli/process/series_runner.h"
+#include "docker/spec.h"
 #include "fault/journal.h"
 #include "predict/check/forecast_check.h"
 #include "report/loaded_run.h"
@@ -122,9 +123,7 @@ static void sweep_read_result(const struct sweep_runs *s, size_t cluster, size_t
 	struct loaded_run run;
 	struct err e = {0};
 
-	free(out->run);
-	free(out->why);
-	free(out->environment);
+	FREE_TEXTS(out->run, out->why, out->environment);
 	*out = (struct sweep_result){.state = SWEEP_NOT_RUN};
 	if (!file_exists(dir)) {
 		free(dir);

@@ -102,7 +102,7 @@ static void check_analysis(int64_t end_ns)
 	struct findings f = {.run = &run, .end_ns = end_ns};
 	struct err e = {0};
 
-	MUST(find_captured_clients(&f, &e) == 0);
+	MUST(find_captured_clients(&f, NULL, &e) == 0);
 	for (size_t i = 0; i < f.capture->n_clients; i++) {
 		const struct captured_client *c = &f.capture->clients[i];
 		const struct tally *n = &c->records;

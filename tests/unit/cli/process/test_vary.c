@@ -46,7 +46,7 @@ END_TEST
 
 static Suite *vary_suite(void)
 {
-	Suite *s = suite_create("cli/vary");
+	Suite *s = suite_create("cli/process/vary");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, each_combination_is_a_variant, 0,

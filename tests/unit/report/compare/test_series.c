@@ -75,7 +75,7 @@ END_TEST
 
 static Suite *series_suite(void)
 {
-	Suite *s = suite_create("report/series");
+	Suite *s = suite_create("report/compare/series");
 	TCase *tc = tcase_create("core");
 
 	tcase_add_loop_test(tc, a_difference_must_exceed_the_spread, 0,
