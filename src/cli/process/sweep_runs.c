@@ -6,7 +6,6 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "cli/process/series_runner.h"
-#include "docker/spec.h"
 #include "fault/journal.h"
 #include "predict/check/forecast_check.h"
 #include "report/loaded_run.h"
@@ -123,7 +122,11 @@ static void sweep_read_result(const struct sweep_runs *s, size_t cluster, size_t
 	struct loaded_run run;
 	struct err e = {0};
 
-	FREE_TEXTS(out->run, out->why, out->environment);
+	/* NOLINTBEGIN(clang-analyzer-unix.Malloc): it does not see that the assignment clears them */
+	free(out->run);
+	free(out->why);
+	free(out->environment);
+	/* NOLINTEND(clang-analyzer-unix.Malloc) */
 	*out = (struct sweep_result){.state = SWEEP_NOT_RUN};
 	if (!file_exists(dir)) {
 		free(dir);
