@@ -20,7 +20,7 @@ YAML
 
 # says NAME PATTERN
 says() { grep -qE -- "$2" <(tr -s ' \n' ' ' <"$1.out") || is 1 0 "$1"; }
-seed_of() { jq .plan.seed "varied/$1/run.json"; }
+seed_of() { jq -r .plan.seed "varied/$1/run.json"; }
 
 vary() {
 	local pid
