@@ -37,11 +37,13 @@ void path_survey_name_writer(struct path_survey *s, const char *service,
 			     const char *addresses)
 {
 	for (struct surveyed_place *p = s->at; p < s->at + s->len; p++) {
-		bool is_its = p->writers.len && !p->plan.by;
+		size_t n = 0;
 
 		for (size_t i = 0; i < p->writers.len; i++)
-			is_its &= word_list_has(addresses, p->writers.items[i]);
-		if (is_its)
+			n += word_list_has(addresses, p->writers.items[i]);
+		if (n)
+			text_list_add(&p->services, service);
+		if (n && n == p->writers.len && !p->plan.by)
 			p->plan.by = xstrdup(service);
 	}
 }
@@ -126,6 +128,22 @@ static int survey_writers_topic(const struct path_survey *s,
 	return topic;
 }
 
+/* Without a lock: it is emptied, the writer of the first topic is connected to it, and no reader is. */
+static bool table_is_unlocked_outbox(const struct path_survey *s,
+				     const struct surveyed_place *p)
+{
+	int first = survey_first_topic(s);
+
+	if (!p->has_no_lock || p->plan.role != STAGE_PASSES_ON || first < 0 ||
+	    !s->at[first].plan.by)
+		return false;
+	for (size_t i = 0; i < s->len; i++)
+		for (size_t k = 0; k < p->services.len; k++)
+			if (text_list_has(&s->at[i].readers, p->services.items[k]))
+				return false;
+	return text_list_has(&p->services, s->at[first].plan.by);
+}
+
 /* The table that a first topic has waited for, by preference an outbox. */
 static int survey_table_before(const struct path_survey *s,
 			       const struct surveyed_place *p)
@@ -137,6 +155,10 @@ static int survey_table_before(const struct path_survey *s,
 		    s->at[i].delayed_topics & 1U << (p - s->at) &&
 		    survey_writers_topic(s, &s->at[i]) < 0 &&
 		    (parent < 0 || s->at[parent].plan.role != STAGE_PASSES_ON))
+			parent = (int)i;
+	for (size_t i = 0; parent < 0 && i < s->len; i++)
+		if (p - s->at == survey_first_topic(s) &&
+		    table_is_unlocked_outbox(s, &s->at[i]))
 			parent = (int)i;
 	return parent;
 }
@@ -163,11 +185,12 @@ static int survey_parent(const struct path_survey *s, const struct surveyed_plac
 /* Of a table: the only reader of its topic, or else the writer of the first one. NULL: unknown. */
 static const char *survey_table_writer(const struct path_survey *s, int parent)
 {
-	int first = survey_first_topic(s);
+	int first = survey_first_topic(s),
+	    before = first < 0 ? first : survey_table_before(s, &s->at[first]);
 
 	/* The relay of an outbox may be another process than the one that fills it. */
-	if (parent == FROM_REQUEST && first >= 0 && s->has_several_programs &&
-	    survey_table_before(s, &s->at[first]) >= 0)
+	if (parent == FROM_REQUEST && before >= 0 &&
+	    (s->has_several_programs || s->at[before].has_no_lock))
 		return NULL;
 	if (parent == FROM_REQUEST)
 		return first < 0 ? NULL : s->at[first].plan.by;
@@ -185,6 +208,8 @@ static int survey_only_source(const struct path_survey *s, const struct surveyed
 	bool is_known = entry && p->plan.by;
 	size_t ways = !begins_in_kafka && is_known && strcmp(entry, p->plan.by) == 0;
 
+	if (table_is_unlocked_outbox(s, p))
+		return FROM_REQUEST;
 	if (!begins_in_kafka && !is_known)
 		return UNPLACED;
 	for (size_t i = 0; i < s->len; i++)

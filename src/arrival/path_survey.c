@@ -385,6 +385,7 @@ void path_survey_release(struct path_survey *s)
 		stage_plan_release(&s->at[i].plan);
 		text_list_release(&s->at[i].readers);
 		text_list_release(&s->at[i].writers);
+		text_list_release(&s->at[i].services);
 	}
 	s->len = 0;
 }

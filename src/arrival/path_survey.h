@@ -26,6 +26,8 @@ struct surveyed_place {
 	bool has_no_lock;
 	/* the addresses of those who waited */
 	struct text_list writers;
+	/* the services that have one of these addresses */
+	struct text_list services;
 };
 
 struct path_survey {

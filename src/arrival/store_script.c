@@ -94,12 +94,24 @@ static const char mongo_program[] =
 	"  for (const op of ask('admin', {currentOp: 1, $all: true}).inprog)\n"
 	"   if (op.client && !op.client.startsWith('127.')) say(op.client.replace(/:[0-9]+$/, ''));\n"
 	"}\n"
+	"const emptied = [];\n"
+	"function passing() {\n"
+	" const had = [], shrunk = [];\n"
+	" for (const until = Date.now() + 1500; emptied.length && Date.now() < until; sleep(2))\n"
+	"  for (let i = 0; i < Math.min(emptied.length, 8); i++) {\n"
+	"   const docs = list(emptied[i][0], {find: emptied[i][1], limit: 50});\n"
+	"   shrunk[i] = shrunk[i] || docs.length < had[i];\n"
+	"   had[i] = docs.length;\n"
+	"   if (shrunk[i] && had[i]) say(['\\\\T' + emptied[i].join('\\t')].concat(docs.slice(0, 5).map(row)).join('\\n>'));\n"
+	"  }\n"
+	"}\n"
 	"function visit(d, c) {\n"
 	" if (what == 'all') {\n"
 	"  say('\\\\T' + d + '\\t' + c.name);\n"
 	"  return show(d, {find: c.name, limit: 1000, sort: c.type == 'timeseries' ? {[c.options.timeseries.timeField]: -1} : {$natural: -1}});\n"
 	" }\n"
 	" const s = stats(d, c), n = Number(s.latencyStats.writes.ops) + Number((s.latencyStats.transactions || {ops: 0}).ops);\n"
+	" if (what == 'passing') return n > 2 * s.storageStats.count && s.storageStats.count < 50 && !why(d, c) && emptied.push([d, c.name]);\n"
 	" if (n) say([d, c.name, n + ' ' + s.storageStats.count, why(d, c)].join('\\t'));\n"
 	"}\n"
 	"try {\n"
@@ -112,6 +124,7 @@ static const char mongo_program[] =
 	"   if (!['admin', 'config', 'local'].includes(d.name))\n"
 	"    for (const c of list(d.name, {listCollections: 1}))\n"
 	"     if (c.type != 'view' && !c.name.startsWith('system.')) visit(d.name, c);\n"
+	" passing();\n"
 	" print('=done');\n"
 	"} catch (e) { print('!' + e.message); }\n";
 
@@ -247,6 +260,7 @@ static const char redis_program[] =
 	"return out\n";
 
 static const char redis_call[] =
+	"[ \"$1\" != passing ] || exit 0\n"
 	"ask() { \"$client\" --raw -h 127.0.0.1 -p \"${port:-${REDIS_PORT_NUMBER:-${VALKEY_PORT_NUMBER:-6379}}}\" \"$@\" 2>/dev/null </dev/null; }\n"
 	"password() {\n"
 	" { option requirepass; value REDIS_PASSWORD; echo; value VALKEY_PASSWORD; echo; } 2>/dev/null | while IFS= read -r p; do\n"

@@ -169,7 +169,7 @@ char *table_script(void)
 	char *script = xasprintf(
 		"%sheld=0.%03d\nif command -v psql >/dev/null; then\n%s%s%s%s"
 		"elif { command -v mariadb || command -v mysql; } >/dev/null; then\n%s%s%s%s"
-		"elif [ $1 = passing ]; then exit\nelse\n%sfi\n%s",
+		"else\n%sfi\n%s",
 		database_head, (int)(TABLE_HOLD_NS / NS_PER_MS), postgres_login,
 		postgres_search, postgres_tables, postgres_passing, mysql_login,
 		mysql_search, mysql_tables, mysql_passing, others, table_script_start);

@@ -4,7 +4,7 @@
  * Its arguments are one of these, a database or "", a table, and the three members of a table_filter:
  *   rows    prints a line for each row (table_row.h); of a large table only those that the filter finds
  *   all     does so for all tables, each after a line of TABLE_MARK, its database, a tab and its name
- *   passing as `all`, again and again for about a second, but only a few rows of the SQL tables whose rows are deleted
+ *   passing as `all`, again and again for about a second, but only a few rows of the tables whose rows are deleted; not in Redis
  *   hold    keeps the table's writers waiting for TABLE_HOLD_NS, then prints an empty line and their addresses
  *   writes  prints database, name and a value that changes with each write, with tabs, of each table that was written to
  * It changes nothing.

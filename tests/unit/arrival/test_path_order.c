@@ -89,6 +89,33 @@ START_TEST(without_a_lock_a_table_is_placed_only_if_one_way_leads_there)
 }
 END_TEST
 
+START_TEST(without_a_lock_an_outbox_is_known_by_who_is_connected)
+{
+	static const char *const second[] = {"api", "worker"};
+	struct workload_plan w = {.ask = OPERATION_HTTP};
+	struct path_survey s = {0};
+	char *text;
+
+	add_topic(&s, "a", 10, "relay", "worker");
+	add_table(&s, "b",
+		  (struct surveyed_place){.has_no_lock = true,
+					  .plan.role = STAGE_PASSES_ON});
+	text_list_add(&s.at[1].writers, "10.0.0.2");
+	text_list_add(&s.at[1].writers, "10.0.0.3");
+	path_survey_name_writer(&s, "relay", "10.0.0.2");
+	path_survey_name_writer(&s, second[_i], "10.0.0.3");
+	path_survey_arrange(&s, &w);
+	text = path_text(&w);
+	ck_assert_str_eq(text, _i ? "relay → topic a"
+				  : "table b (passes on) → relay → topic a");
+	free(text);
+	for (size_t i = 0; i < w.n_arrives; i++)
+		stage_plan_release(&w.arrives[i]);
+	free(w.arrives);
+	path_survey_release(&s);
+}
+END_TEST
+
 START_TEST(the_topics_of_two_readers_are_branches)
 {
 	struct workload_plan w = {0};
@@ -134,6 +161,8 @@ static Suite *path_order_suite(void)
 
 	tcase_add_test(tc, a_relay_among_programs_is_not_the_writer_of_its_outbox);
 	tcase_add_test(tc, the_topics_of_two_readers_are_branches);
+	tcase_add_loop_test(tc, without_a_lock_an_outbox_is_known_by_who_is_connected, 0,
+			    2);
 	tcase_add_test(tc, each_place_follows_what_it_waits_for);
 	tcase_add_loop_test(tc,
 			    without_a_lock_a_table_is_placed_only_if_one_way_leads_there,
