@@ -12,15 +12,15 @@
 /* A program ends so soon after its last record. */
 #define FINISHED_WITHIN_NS (5 * NS_PER_S)
 
-/* If no wait of a group was seen before the faults, it has the default of its library. */
+/* If no wait of a group was seen before the faults, it has the default of its library, or commits still more rarely. */
 static int64_t watch_usual_ns(const struct watch_finding *w)
 {
 	if (w->usual_ns >= 0 || !w->is_group)
 		return ns_max(w->usual_ns, 0);
 	for (size_t i = 0; i < w->clients.len; i++)
 		if (client_id_is_streams(w->clients.items[i]))
-			return STREAMS_COMMIT_NS;
-	return AUTO_COMMIT_NS;
+			return ns_max(w->repeated_ns, STREAMS_COMMIT_NS);
+	return ns_max(w->repeated_ns, AUTO_COMMIT_NS);
 }
 
 int64_t stall_threshold_ns(const struct watch_finding *w)

@@ -40,6 +40,8 @@ struct watch_finding {
 	size_t n_waits;
 	/* the longest wait that ended before the first action; -1: none was seen */
 	int64_t usual_ns;
+	/* of a group: the shortest wait that came twice in a row in one partition; -1: none */
+	int64_t repeated_ns;
 	/* The waits that are clearly longer than usual, joined where they overlap; by time. */
 	struct outage *stalls;
 	size_t n_stalls;

@@ -19,6 +19,8 @@ struct position_wait {
 	/* It has a commit that may be from before an outage, and so ends the wait only if no lag is left. */
 	bool is_doubtful;
 	struct span doubt;
+	/* the wait that its last commit has ended */
+	int64_t last_wait_ns;
 	struct overtaken overtaken;
 };
 
@@ -69,6 +71,7 @@ static struct subject_replay *replay_subject(struct wait_replay *r, const char *
 	      r->len) = (struct subject_replay){.found = {.name = xstrdup(name),
 							  .is_group = is_group,
 							  .usual_ns = -1,
+							  .repeated_ns = -1,
 							  .moved_ns = NEVER},
 						.unseen_since_ns = at_ns};
 	return &r->subjects[r->len - 1];
@@ -169,11 +172,15 @@ static void position_commit(const struct wait_replay *r, struct subject_replay *
 			    struct position_wait *p, struct span when, bool is_doubtful)
 {
 	if (p->has_committed) {
+		struct span wait = {p->is_waiting ? p->begin.to_ns : when.to_ns,
+				    when.to_ns};
+
 		s->found.moved_ns = when.to_ns;
-		subject_add_usual(
-			r, &s->found,
-			(struct span){p->is_waiting ? p->begin.to_ns : when.to_ns,
-				      when.to_ns});
+		subject_add_usual(r, &s->found, wait);
+		if (llabs(span_ns(wait) - p->last_wait_ns) <= WAIT_KEPT_NS &&
+		    (s->found.repeated_ns < 0 || span_ns(wait) < s->found.repeated_ns))
+			s->found.repeated_ns = span_ns(wait);
+		p->last_wait_ns = span_ns(wait);
 	}
 	p->has_committed = true;
 	if (p->is_waiting && !is_doubtful) {

@@ -375,6 +375,19 @@ START_TEST(the_usual_time_between_commits_is_no_stall)
 }
 END_TEST
 
+START_TEST(a_rhythm_that_shows_only_after_the_first_fault_is_no_stall)
+{
+	for (int s = 6; s < 58; s += 13) {
+		traffic(s, s + 12.75, false);
+		traffic(s + 12.75, s + 13, true);
+	}
+	traffic(58, 61, _i);
+	analyse();
+	/* The second group shows at the end that it commits at once. */
+	ck_assert_int_eq(findings_watch(&f, "worker", true)->n_stalls > 0, _i);
+}
+END_TEST
+
 START_TEST(a_group_that_never_commits_is_not_observed)
 {
 	traffic(6, 61, false);
@@ -522,6 +535,8 @@ static Suite *stalls_suite(void)
 			    0, 2);
 	tcase_add_test(tc, records_that_are_deleted_before_their_commit_count_once);
 	tcase_add_test(tc, records_that_were_gone_before_the_watch_are_not_missed);
+	tcase_add_loop_test(
+		tc, a_rhythm_that_shows_only_after_the_first_fault_is_no_stall, 0, 2);
 	suite_add_tcase(s, tc);
 	return s;
 }
