@@ -213,7 +213,7 @@ static void advise_on_version(struct advice_search *s)
 {
 	int version = advice_older_kafka(s->f);
 
-	if (version && !topology_is_external(&s->f->run->header.topology))
+	if (version && run_has_started_nodes(&s->f->run->header))
 		advise_hint(
 			s, MESSAGE(HINT_OLD_KAFKA,
 				   message_textf("%d.%d", version / 100, version % 100)));

@@ -181,9 +181,8 @@ static bool plan_allows_losses(const struct plan *p)
 static bool losses_were_asked_for(const struct findings *failed,
 				  const struct findings *tried)
 {
-	struct peculiarity p = peculiarity_of_setting(
-		&failed->run->settings, &failed->run->header.topology,
-		SETTING_UNCLEAN_ELECTION, SOURCE_CLUSTER);
+	struct peculiarity p = peculiarity_of_setting(failed->run,
+						      SETTING_UNCLEAN_ELECTION);
 	bool is_asked = p.nodes.len > 0;
 	uint64_t unclean = 0;
 

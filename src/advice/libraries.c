@@ -191,6 +191,9 @@ static struct message library_idempotence(enum client_family family, const char 
 		return MESSAGE(APP_CHANGE_REMOVE,
 			       message_text("kgo.DisableIdempotentWrite()"));
 	m = MESSAGE(APP_CHANGE_SET, message_text(words));
+	if (family == FAMILY_UNKNOWN)
+		return MESSAGE(APP_CHANGE_IF_SUPPORTED, m,
+			       MESSAGE_PLAIN(APP_CHANGE_KEYS));
 	if (family == FAMILY_KAFKAJS)
 		message_append(&m, "; ", kafkajs_needs_keys());
 	if (family == FAMILY_AIOKAFKA || family == FAMILY_KAFKA_PYTHON)

@@ -23,8 +23,7 @@ void advise_on_no_leader(struct advice_search *s, const char *topic)
 		advise_in_words(s, MESSAGE_PLAIN(USUAL_ALREADY_UNCLEAN));
 		return;
 	}
-	p = peculiarity_of_setting(&run->settings, &run->header.topology,
-				   SETTING_UNCLEAN_ELECTION, SOURCE_CLUSTER);
+	p = peculiarity_of_setting(run, SETTING_UNCLEAN_ELECTION);
 	if (p.set)
 		text_list_add(&step.sets, p.set);
 	advise_step(s, step,

@@ -26,14 +26,14 @@ struct next_step next_step_new(enum advice_kind kind, const char *of, char *valu
 	return step;
 }
 
-/* kchaos changes neither the nodes of an external cluster nor a topic that it does not create. */
+/* kchaos changes neither nodes that it does not start nor a topic that it does not create. */
 static bool next_step_can_be_set(const struct advice_search *s,
 				 const struct next_step *step)
 {
 	const struct topic_plan *topic;
 
 	if (step->scope != ADVICE_OF_TOPIC)
-		return step->of || !topology_is_external(&s->f->run->header.topology);
+		return step->of || run_has_started_nodes(&s->f->run->header);
 	topic = plan_topic(s->plan, step->of);
 	return topic && !topic->existing;
 }

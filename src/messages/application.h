@@ -146,6 +146,7 @@
 	X(APP_CLIENTS, "{0} clients", "{0} {0:клиент|клиента|клиентов}") \
 	/* what to change */ \
 	X(APP_CHANGE_SET, "set {0}", "задайте {0}") \
+	X(APP_CHANGE_IF_SUPPORTED, "{0} if your library has it; or else {1}", "{0}, если это есть в вашей библиотеке; иначе {1}") \
 	X(APP_CHANGE_REMOVE, "remove {0}", "уберите {0}") \
 	X(APP_CHANGE_WAIT, "report success only after the result: {0}", "сообщайте об успехе только после результата: {0}") \
 	X(APP_CHANGE_WAIT_ANY, "report success only after Kafka has acknowledged the record", \

@@ -107,6 +107,9 @@ check "lost packets of clients are not blamed on a replica" says live-questions-
 check "the temporary topic of watch gets no setting" lacks live-kubernetes-careless short min.insync.replicas=1
 check "a fix for two failures is printed once" test "$("$KCHAOS" report --format short "$work/live-questions-lost-voter" | grep -c Fix:)" = 1
 check "a setting on the wrong role is moved" says wrong-role short "--set controllers:unclean.leader.election.enable=true"
+sed -i 's/"environment": *{/&"adopted": {"text": "own", "num": 0}, /' "$work/wrong-role/run.json"
+check "an adopted cluster gets the same fix" says wrong-role short "unclean.leader.election.enable=true"
+check "but no option that it would refuse" lacks wrong-role short "--set controllers:"
 
 verbs='allow|bring|check|close|elect|free|give|keep|let|lower|make|raise|remove|repair|run|set|shorten|start|stop|store|take|use'
 check "each fix begins with a verb" test -z "$(grep -hE 'X\((REMEDY|USUAL|NEXT_(SKIP|KEYS|TOPIC)|ARRIVAL_NEXT)_' "$top"/src/messages/{causes,changes,findings,arrival*}.h |

@@ -104,9 +104,10 @@ static struct peculiarity peculiar_stops(const struct findings *f)
 
 /* ---- a setting on a role that ignores it ---- */
 
-struct peculiarity peculiarity_of_setting(const struct effective_settings *s,
-					  const struct topology *t, enum setting_id id,
-					  enum setting_source source)
+static struct peculiarity peculiarity_of_role(const struct effective_settings *s,
+					      const struct topology *t,
+					      enum setting_id id,
+					      enum setting_source source, bool offers_set)
 {
 	struct peculiarity p = {.kind = PECULIAR_ROLE, .at_ns = NEVER};
 	char *setting = setting_on_wrong_role(s, t, id, source, &p.nodes);
@@ -123,7 +124,7 @@ struct peculiarity peculiarity_of_setting(const struct effective_settings *s,
 			message_make(role, NULL));
 	if (id == SETTING_UNCLEAN_ELECTION)
 		p.fix = MESSAGE(PECULIAR_UNCLEAN_FIX, p.fix);
-	if (source == SOURCE_CLUSTER && !topology_is_external(t)) {
+	if (offers_set) {
 		p.set = xasprintf(
 			"%s:%s", role == MSG_PECULIAR_BROKERS ? "brokers" : "controllers",
 			setting);
@@ -133,6 +134,19 @@ struct peculiarity peculiarity_of_setting(const struct effective_settings *s,
 	}
 	free(setting);
 	return p;
+}
+
+struct peculiarity peculiarity_of_setting(const struct run *run, enum setting_id id)
+{
+	return peculiarity_of_role(&run->settings, &run->header.topology, id,
+				   SOURCE_CLUSTER, run_has_started_nodes(&run->header));
+}
+
+struct peculiarity peculiarity_of_written_setting(const struct effective_settings *s,
+						  const struct topology *t,
+						  enum setting_id id)
+{
+	return peculiarity_of_role(s, t, id, SOURCE_DEFAULT, false);
 }
 
 /* Did the outage wait for something that the setting governs? */
@@ -177,8 +191,7 @@ static void peculiarities_add_settings(struct peculiarities *all,
 				       const struct findings *f)
 {
 	for (enum setting_id id = 0; id < SETTINGS_WITH_KEY; id++) {
-		struct peculiarity p = peculiarity_of_setting(
-			&f->run->settings, &f->run->header.topology, id, SOURCE_CLUSTER);
+		struct peculiarity p = peculiarity_of_setting(f->run, id);
 
 		if (!p.nodes.len)
 			continue;

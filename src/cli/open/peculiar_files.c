@@ -62,8 +62,7 @@ static void peculiar_warn_of_roles(const struct compose *c, struct diags *out)
 
 	effective_settings_add_compose(&all, c, t);
 	for (enum setting_id id = 0; id < SETTINGS_WITH_KEY; id++) {
-		struct peculiarity p = peculiarity_of_setting(&all, t, id,
-							      SOURCE_DEFAULT);
+		struct peculiarity p = peculiarity_of_written_setting(&all, t, id);
 
 		if (p.nodes.len)
 			peculiar_warn(out,

@@ -13,3 +13,9 @@ void run_header_release(struct run_header *h)
 	params_release(&h->client_defaults);
 	*h = (struct run_header){0};
 }
+
+bool run_has_started_nodes(const struct run_header *h)
+{
+	return !topology_is_external(&h->topology) &&
+	       !params_text(&h->environment, "adopted", NULL);
+}

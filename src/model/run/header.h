@@ -35,5 +35,7 @@ struct run_header {
 #define VARIABLE_PREFIX "variable "
 
 void run_header_release(struct run_header *h);
+/* The cluster is neither external nor adopted, so `--set` can change its nodes. */
+bool run_has_started_nodes(const struct run_header *h);
 
 #endif

@@ -547,6 +547,9 @@ START_TEST(each_library_has_advice_for_each_problem)
 
 		ck_assert(kind == PROBLEM_EXIT ? !m.en
 					       : m.en && m.ru && !strstr(m.en, "{0}"));
+		if (kind == PROBLEM_RETRIES)
+			ck_assert_int_eq(strstr(m.en, "if your library has it") != NULL,
+					 _i == FAMILY_UNKNOWN);
 		message_release(&m);
 	}
 }
