@@ -1,4 +1,4 @@
-/* move: moves the replicas of a partition to other brokers, and back. */
+/* move: moves the replicas of a partition to other brokers, or only its leader, and back. */
 #include "admin/admin.h"
 #include "base/format.h"
 #include "base/mem.h"
@@ -20,6 +20,8 @@ static const struct field move_fields[] = {
 	 "partition as TOPIC/PARTITION, such as payments/0"},
 	{"to", FIELD_SELECTOR, FIELD_REQUIRED, NULL, NULL,
 	 "brokers that receive the replicas: a selector; the first one becomes the preferred leader"},
+	{"only", FIELD_CHOICE, 0, NULL, "leader",
+	 "the replicas stay, and one that is in sync and among `to` leads"},
 	{"wait", FIELD_BOOL, 0, "true", NULL,
 	 "false: the next action starts as soon as the reassignment has begun"},
 	{"timeout", FIELD_DURATION, 0, "2m", NULL,
@@ -281,6 +283,83 @@ static int move_it(struct action_ctx *ctx, const struct reassigned_partition *p,
 	return rc;
 }
 
+/* The present replicas, beginning with the one that is to lead. Empty: one of `to` leads already. */
+static int move_order_for_leader(const struct partition_view *seen, const struct ids *to,
+				 struct ids *out, struct err *e)
+{
+	if (seen && ids_has(to, seen->leader))
+		return 0;
+	for (size_t i = 0; seen && i < to->len; i++)
+		if (ids_has(&seen->isr, to->id[i])) {
+			ids_add(out, to->id[i]);
+			ids_merge(out, &seen->replicas);
+			return 0;
+		}
+	return err_set(
+		e, CODE_PICKED_WRONG,
+		"no broker of 'to' has a replica of the partition that is in sync; choose one that has, or leave out 'only'");
+}
+
+static bool move_leader_is_in_view(const struct view *v, const void *arg)
+{
+	const struct begun_move *m = arg;
+	const struct partition_view *p = view_partition(v, m->of->topic,
+							m->of->partition);
+
+	return p && p->leader == m->to->id[0];
+}
+
+static int move_elect_first(struct action_ctx *ctx, const struct reassigned_partition *p,
+			    const struct ids *order, struct action_result *r,
+			    struct err *e)
+{
+	struct strbuf refused = STRBUF_INIT;
+	size_t elected;
+	int rc = admin_elect(p->cluster, ADMIN_ELECT_PREFERRED, p->topic, p->partition,
+			     p->call_ns, &elected, &refused, e);
+
+	if (rc == 0 && refused.len)
+		rc = err_set(e, CODE_NO_EFFECT, "no effect: %s", strbuf_text(&refused));
+	strbuf_release(&refused);
+	if (rc < 0)
+		return -1;
+	r->effective_ns = clock_now(ctx->clock);
+	ids_add_once(&r->nodes, order->id[0]);
+	action_await_view(ctx, move_leader_is_in_view, &(struct begun_move){p, order});
+	return 0;
+}
+
+static int move_leader(struct action_ctx *ctx, const struct reassigned_partition *p,
+		       int64_t limit_ns, struct action_result *r, struct strbuf *text,
+		       struct err *e)
+{
+	struct view view = {0};
+	struct ids order = {0};
+	int rc;
+
+	ctx->copy_view(ctx->arg, &view);
+	rc = move_order_for_leader(view_partition(&view, p->topic, p->partition),
+				   &r->nodes, &order, e);
+	view_release(&view);
+	if (rc < 0)
+		return -1;
+	ids_release(&r->nodes);
+	if (order.len)
+		rc = move_it(ctx, p, &order, limit_ns, r, text, e) < 0
+			     ? -1
+			     : move_elect_first(ctx, p, &order, r, e);
+	strbuf_clear(text);
+	if (!order.len)
+		strbuf_addf(text,
+			    "the leader of %s/%d was not moved, because it is in place",
+			    p->topic, p->partition);
+	else if (rc == 0)
+		strbuf_addf(text, "%s/%d is now led by node %d", p->topic, p->partition,
+			    order.id[0]);
+	ids_release(&order);
+	return rc;
+}
+
 static int move_action(struct action_ctx *ctx, const struct action_plan *a,
 		       struct action_result *r, struct strbuf *text, struct err *e)
 {
@@ -297,7 +376,9 @@ static int move_action(struct action_ctx *ctx, const struct action_plan *a,
 	/* move_fits() has checked the text */
 	(void)partition_from_text(action_text(a, "partition"), &p.topic, &p.partition);
 	clock_start(&p.clock);
-	rc = move_it(ctx, &p, &r->nodes, action_num(a, "timeout"), r, text, e);
+	rc = action_text_is(a, "only", "leader")
+		     ? move_leader(ctx, &p, action_num(a, "timeout"), r, text, e)
+		     : move_it(ctx, &p, &r->nodes, action_num(a, "timeout"), r, text, e);
 	free(p.topic);
 	return rc;
 }
@@ -364,8 +445,9 @@ static const struct action_row move_row = {
 	.type.order = 370,
 	.type.fields = move_fields,
 	.type.lasts = true,
-	.type.sentence = {"reassignment of {partition}[0: to {0}] requested",
-			  "запрошен перенос партиции {partition}[0: на {0}]"},
+	.type.sentence =
+		{"reassignment of [only:the leader of ]{partition}[0: to {0}] requested",
+		 "запрошен перенос [only:лидера ]партиции {partition}[0: на {0}]"},
 	.help = "reassign the replicas of a partition to other brokers, and wait for completion unless `wait` is false",
 	.example = "move: {partition: payments/0, to: [kafka3, kafka2]}",
 	.needs = "an active controller",

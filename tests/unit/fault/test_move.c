@@ -59,6 +59,54 @@ START_TEST(another_preferred_leader_is_a_move)
 }
 END_TEST
 
+static void look_at_partition(void *arg UNUSED, struct view *out)
+{
+	struct event answers = EVENT(REACH, 0), offset = EVENT(METADATA, 0),
+		     ev = EVENT(PARTITION, 1);
+
+	view_init(out, ctx.topology);
+	answers.node = offset.node = ev.node = 1;
+	answers.up = true;
+	offset.offset = 9;
+	ev.topic = (char[]){"payments"};
+	ev.partition = 0;
+	ev.leader = kafka.replicas.id[0];
+	ev.replicas = ev.isr = kafka.replicas;
+	view_apply(out, &answers);
+	view_apply(out, &offset);
+	view_apply(out, &ev);
+}
+
+static const struct {
+	const char *to, *refused, *calls;
+	int rc;
+} leader_moves[] = {
+	{"kafka3, kafka2", NULL, "move payments/0 2,1\nelect preferred payments/0\n", 0},
+	{"kafka2", "PREFERRED_LEADER_NOT_AVAILABLE",
+	 "move payments/0 2,1\nelect preferred payments/0\n", -1},
+	{"kafka2, kafka1", NULL, "", 0},
+	{"kafka3", NULL, "", -1},
+};
+
+START_TEST(a_leader_moves_among_the_replicas)
+{
+	ctx.copy_view = look_at_partition;
+	kafka.refused = leader_moves[_i].refused;
+	ck_assert_int_eq(act("move", (struct given[]){{"partition", "payments/0", 0},
+						      {"to", leader_moves[_i].to, 0},
+						      {"only", "leader", 0},
+						      {"wait", "true", 1},
+						      {NULL, NULL, 0}}),
+			 leader_moves[_i].rc);
+	ck_assert_str_eq(strbuf_text(&kafka.said), leader_moves[_i].calls);
+	if (leader_moves[_i].rc == 0)
+		ck_assert(action_was_unneeded("move", &result.nodes) ==
+			  !*leader_moves[_i].calls);
+	ck_assert_int_eq(heal_all(NULL), 0);
+	check_replicas("1,2");
+}
+END_TEST
+
 START_TEST(overlapping_moves_may_end_in_any_order)
 {
 	int64_t first, second;
@@ -148,6 +196,8 @@ static Suite *fault_move_suite(void)
 	tcase_add_loop_test(m, a_damaged_entry_of_the_journal_is_told, 0, 2);
 	tcase_add_test(m, a_move_without_waiting_is_cancelled_at_the_end);
 	tcase_add_test(m, a_wait_lasts_until_no_reassignment_is_listed);
+	tcase_add_loop_test(m, a_leader_moves_among_the_replicas, 0,
+			    ARRAY_LEN(leader_moves));
 	suite_add_tcase(s, m);
 	return s;
 }
