@@ -175,6 +175,36 @@ static bool finder_meets(const struct aim_finder *x, enum hunt_need need)
 		       : need == NEEDS_NOTHING || x->f->run->header.topology.len > 1;
 }
 
+/* Takes `value`. */
+static void aim_add_value(struct strbuf *out, const char *before, char *value)
+{
+	strbuf_addstr(out, before);
+	yaml_add_node(out, &(struct ynode){.text = value, .is_plain = true});
+	free(value);
+}
+
+/* Kafka places roles at random. A client whose only partition is led by its coordinator would lose both at once. */
+static char *finder_separation(const struct aim_finder *x, const char *coordinator,
+			       const struct workload_plan *w)
+{
+	const struct topic_plan *topic = plan_topic(&x->f->run->header.plan, w->topic);
+	const struct ynode *written = ynode_get(
+		ynode_get(ynode_get(x->root, "workloads"), w->name),
+		w->kind == WORKLOAD_PRODUCE ? "produce" : "consume");
+	struct strbuf item = STRBUF_INIT;
+
+	if (!written || !topic || topic->existing || topic->replication < 2 ||
+	    (topic->partitions > 1 && w->spread != SPREAD_PARTITION))
+		return NULL;
+	aim_add_value(
+		&item, "move: {partition: ",
+		xasprintf("%s/%d", written->text, w->partition > 0 ? w->partition : 0));
+	aim_add_value(&item, ", only: leader, to: ",
+		      xasprintf("brokers except %s", coordinator));
+	strbuf_addch(&item, '}');
+	return strbuf_detach(&item);
+}
+
 static void finder_add_aim(struct aim_finder *x, enum hunt_role role,
 			   const struct hunt_fault_row *row, const char *target,
 			   const struct workload_plan *w)
@@ -183,8 +213,8 @@ static void finder_add_aim(struct aim_finder *x, enum hunt_role role,
 	struct hunt_aim *a = &x->out->aims[x->out->len++];
 	struct strbuf keys = STRBUF_INIT;
 
-	strbuf_addstr(&keys, role == HUNTED_CLIENT ? "workload: " : "node: ");
-	yaml_add_node(&keys, &(struct ynode){.text = target, .is_plain = true});
+	aim_add_value(&keys,
+		      role == HUNTED_CLIENT ? "workload: " : "node: ", xstrdup(target));
 	strbuf_addstr(&keys, row->keys);
 	*kind = *kind ? *kind : x->out->len;
 	*a = (struct hunt_aim){
@@ -201,6 +231,8 @@ static void finder_add_aim(struct aim_finder *x, enum hunt_role role,
 	if (a->flags & (AIM_ENDS | AIM_SILENCES) &&
 	    (role == HUNTED_ALL || x->f->run->header.topology.len == 1))
 		a->flags |= AIM_LEAVES_NO_BROKER;
+	if (w && ON_COORDINATORS & 1U << role)
+		a->separation = finder_separation(x, target, w);
 	finder_add_lengths(x, a, row->timeouts, w);
 	if (role == HUNTED_FOLLOWERS && row->timeouts == x->emptied_by)
 		x->emptier = (int)x->out->len - 1;
@@ -297,7 +329,8 @@ static void finder_add_own_action(struct aim_finder *x, const struct ynode *item
 		.target = xstrdup("application"),
 		.what = kind,
 		.action = strbuf_detach(&text),
-		.flags = AIM_OPENS | AIM_SILENCES,
+		.flags = AIM_OPENS | AIM_SILENCES |
+			 (!length && action_type_find(kind)->lasts ? AIM_NEEDS_HEAL : 0U),
 		.role = HUNTED_APPLICATION,
 		.kind = at,
 		.after = -1,

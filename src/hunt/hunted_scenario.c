@@ -32,6 +32,8 @@ struct hunted_writer {
 	const struct hunt_space *space;
 	const struct hunt_schedule *schedule;
 	struct strbuf out;
+	/* `heal` would revert what the first phases have prepared. */
+	bool has_lasting_preparation;
 };
 
 static const char *hunted_text_at(const struct ynode *map, const char *key)
@@ -306,6 +308,10 @@ static void hunted_add_preparation(struct hunted_writer *w)
 			break;
 		if (!ynode_get(e->value, "do") && !ynode_get(e->value, "until"))
 			continue;
+		yaml_foreach (item, ynode_get(e->value, "do"))
+			w->has_lasting_preparation |= !(
+				action_traits(hunted_item_name(item->value)) &
+				ACTION_IS_HARMLESS);
 		strbuf_addstr(&w->out, "  - ");
 		hunted_add_map_without(&w->out, e->value, "expect");
 		strbuf_addch(&w->out, '\n');
@@ -315,9 +321,12 @@ static void hunted_add_preparation(struct hunted_writer *w)
 
 static void hunted_add_faults(struct hunted_writer *w, const struct hunt_episode *e)
 {
+	const struct hunt_aim *first = &w->space->aims[e->faults->aim];
 	int64_t left_ns = episode_length_ns(e);
 
 	strbuf_addstr(&w->out, "    do:\n");
+	if (first->separation && !w->has_lasting_preparation)
+		strbuf_addf(&w->out, "      - %s\n      - wait: 1s\n", first->separation);
 	for (const struct hunt_fault *f = e->faults; f < e->faults + e->len; f++) {
 		const struct hunt_aim *a = &w->space->aims[f->aim];
 
@@ -331,7 +340,9 @@ static void hunted_add_faults(struct hunted_writer *w, const struct hunt_episode
 		}
 		strbuf_addch(&w->out, '\n');
 	}
-	hunted_add_time(&w->out, "      - wait: ", left_ns, "\n      - heal\n");
+	hunted_add_time(&w->out, "      - wait: ", left_ns, "\n");
+	if (!w->has_lasting_preparation || first->flags & AIM_NEEDS_HEAL)
+		strbuf_addstr(&w->out, "      - heal\n");
 }
 
 static const char *hunted_clients_condition(const struct hunted_writer *w)
@@ -360,7 +371,7 @@ static void hunted_add_episode(struct hunted_writer *w, size_t i)
 		    *w->schedule->failure.name ? "" : "    optional: true\n");
 	hunted_add_faults(w, e);
 	if (has_fixed_time)
-		hunted_add_time(&w->out, "    for: ", episode_length_ns(e) + NS_PER_S,
+		hunted_add_time(&w->out, "    for: ", episode_length_ns(e) + 3 * NS_PER_S,
 				"\n");
 	else
 		hunted_add_time(&w->out, "    until: {nodes: in-sync, timeout: ",
@@ -381,7 +392,7 @@ static void hunted_add_episode(struct hunted_writer *w, size_t i)
 char *hunted_scenario_text(const struct ynode *root, const struct hunt_space *space,
 			   const struct hunt_schedule *s, uint64_t seed)
 {
-	struct hunted_writer w = {root, space, s, STRBUF_INIT};
+	struct hunted_writer w = {root, space, s, STRBUF_INIT, false};
 
 	hunted_add_head(&w);
 	strbuf_addf(&w.out, "seed: %" PRIu64 "\nphases:\n", seed & INT64_MAX);

@@ -9,6 +9,7 @@ void hunt_space_release(struct hunt_space *space)
 		free(space->aims[i].target);
 		free(space->aims[i].action);
 		free(space->aims[i].keys);
+		free(space->aims[i].separation);
 	}
 	space->len = 0;
 }

@@ -34,6 +34,8 @@ enum aim_flag {
 	/* No broker is left to name a leader or coordinator, so only AIM_HITS_CLIENT can follow. */
 	AIM_LEAVES_NO_BROKER = 1 << 6,
 	AIM_HITS_CLIENT = 1 << 7,
+	/* It lasts, and has no `for`. */
+	AIM_NEEDS_HEAL = 1 << 8,
 };
 
 /* An action on a role, such as the kill of a leader. */
@@ -43,6 +45,8 @@ struct hunt_aim {
 	const char *what;
 	/* YAML: "kill" and "node: leader of orders/0". Without `keys`, `action` is the whole item, and gets no `for`. */
 	char *action, *keys;
+	/* An item that takes another role off the node before the aim opens an episode; or NULL. */
+	char *separation;
 	unsigned flags;
 	/* Aims that differ only in their topic or workload have the same `kind`. Both are below AIMS_MAX. */
 	size_t role, kind;

@@ -41,7 +41,7 @@ keep_failed() {
 	local file to=$KEEP_FAILED/$script-$$
 	mkdir -p "$to"
 	for file in "$work"/*; do
-		if [[ -e $file/run.json || $file == *.@(out|err) ]]; then cp -R "$file" "$to"; fi
+		if [[ -e $file/run.json || -e $file/1/run.json || $file == *.@(out|err) ]]; then cp -R "$file" "$to"; fi
 	done
 	rmdir "$to" 2>/dev/null || echo "# its runs are in $to"
 }

@@ -166,6 +166,26 @@ START_TEST(only_expectations_about_safety_stay_and_then_only_the_failed_one)
 }
 END_TEST
 
+START_TEST(a_coordinator_is_hit_alone_and_what_was_prepared_stays)
+{
+	struct hunt_schedule s = {.len = 1, .episodes = {{{{0, 0, NS_PER_S}}, 1}}};
+	char *text;
+
+	open_hunted(
+		"live-transactions-coordinator",
+		_i ? NULL
+		   : "name: x\ncluster: {compose: c.yaml}\ntopics: {orders: {partitions: 1}}\n"
+		     "workloads: {checkout: {produce: orders, rate: 5/s, transactional: {commit_every: 1s}}}\n");
+	s.episodes->faults->aim = aim_named("coordinator of checkout", "paused");
+	text = valid_text(&s);
+	ck_assert((strstr(text,
+			  "only: leader, to: brokers except coordinator of checkout") ==
+		   NULL) == _i);
+	ck_assert((strstr(text, "- heal") == NULL) == _i);
+	free(text);
+}
+END_TEST
+
 START_TEST(the_default_scenario_is_valid)
 {
 	open_hunted("acks1-loss", hunt_default_scenario);
@@ -188,6 +208,8 @@ static Suite *hunted_scenario_suite(void)
 		tc, only_expectations_about_safety_stay_and_then_only_the_failed_one, 0,
 		2);
 	tcase_add_test(tc, the_default_scenario_is_valid);
+	tcase_add_loop_test(tc, a_coordinator_is_hit_alone_and_what_was_prepared_stays, 0,
+			    2);
 	suite_add_tcase(s, tc);
 	return s;
 }
