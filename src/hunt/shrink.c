@@ -127,13 +127,32 @@ static void episode_drop_fault(struct hunt_episode *e, size_t i)
 	e->faults[0].wait_ns = 0;
 }
 
+/* e->len: all were tried. An episode has each aim once. */
+static size_t episode_longest_untried(const struct hunt_episode *e, const bool *was_tried)
+{
+	size_t best = e->len;
+
+	for (size_t i = 0; i < e->len; i++)
+		if (!was_tried[e->faults[i].aim] &&
+		    (best == e->len || e->faults[i].for_ns >= e->faults[best].for_ns))
+			best = i;
+	return best;
+}
+
+/* Without the longest one, the further runs are the shortest. */
 static void shrink_faults(struct shrinker *k, size_t episode)
 {
-	for (size_t i = k->best.schedule.episodes[episode].len;
-	     i-- > 0 && k->best.schedule.episodes[episode].len > 1;) {
-		struct hunt_schedule s = k->best.schedule;
+	bool was_tried[AIMS_MAX] = {0};
 
-		episode_drop_fault(&s.episodes[episode], i);
+	for (;;) {
+		struct hunt_schedule s = k->best.schedule;
+		struct hunt_episode *e = &s.episodes[episode];
+		size_t i = episode_longest_untried(e, was_tried);
+
+		if (e->len == 1 || i == e->len)
+			return;
+		was_tried[e->faults[i].aim] = true;
+		episode_drop_fault(e, i);
 		(void)shrinker_try(k, &s, k->tries, "dropping a fault");
 	}
 }
@@ -151,18 +170,26 @@ static bool episode_halve_fault(struct hunt_episode *e, size_t i)
 	return true;
 }
 
-/* Near a timeout, a shorter fault fails only now and then. So it must fail twice in a row. */
+/* Near a timeout, a fault fails only now and then. So it is halved only if a quarter of it fails, too. */
 static void shrink_length(struct shrinker *k, size_t episode, size_t fault)
 {
-	static const char purpose[] = "shortening a fault";
-	struct hunt_schedule s = k->best.schedule;
-	bool has_failed = k->space->aims[s.episodes[episode].faults[fault].aim].keys !=
-			  NULL;
+	struct hunt_schedule s = k->best.schedule, half = s;
+	struct hunt_episode *e = &s.episodes[episode];
+	bool has_margin = false;
 
-	while (has_failed && episode_halve_fault(&s.episodes[episode], fault) &&
-	       shrinker_may_try(k, &s))
-		has_failed = shrinker_run(k, &s, purpose).result == HUNT_FAILED &&
-			     shrinker_try(k, &s, 1, purpose);
+	if (!k->space->aims[e->faults[fault].aim].keys || !episode_halve_fault(e, fault))
+		return;
+	for (;;) {
+		struct hunt_schedule longer = s;
+
+		if (!episode_halve_fault(e, fault) || !shrinker_may_try(k, &s) ||
+		    shrinker_run(k, &s, "shortening a fault").result != HUNT_FAILED)
+			break;
+		half = longer;
+		has_margin = true;
+	}
+	if (has_margin)
+		(void)shrinker_try(k, &half, k->tries, "shortening a fault");
 }
 
 /* ---- workloads ---- */

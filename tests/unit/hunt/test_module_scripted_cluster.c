@@ -83,7 +83,7 @@ static struct hunt_outcome scripted_run(UNUSED void *arg, const struct hunt_sche
 				 .run = ++cluster.runs,
 				 .involved = WRITER,
 				 .episode = cluster.hides_episode ? -1 : at};
-	unsigned percent = episode_length_ns(s->episodes) < S(10) &&
+	unsigned percent = episode_length_ns(s->episodes) < S(20) &&
 					   cluster.percent_if_short
 				   ? cluster.percent_if_short
 				   : cluster.percent;
@@ -143,6 +143,14 @@ static void shrink_long_schedule(int minutes)
 	ck_assert_int_le(cluster.now_ns, MINUTES(minutes));
 }
 
+static void shrink_one_fault(int64_t for_ns)
+{
+	example = (struct hunt_example){
+		.schedule = {.len = 1, .episodes = {{{{LEADER, 0, for_ns}}, 1}}},
+		.outcome = {.result = HUNT_FAILED, .involved = WRITER}};
+	hunt_shrink(&example, &space, &ops, MINUTES(20));
+}
+
 START_TEST(a_search_covers_each_aim_within_its_time)
 {
 	script(no_bug, 0, _i);
@@ -187,7 +195,7 @@ START_TEST(all_that_is_not_needed_goes_with_or_without_the_time_of_the_damage)
 	cluster.needs = HELPER;
 	shrink_long_schedule(_i ? 30 : 15);
 	ck_assert_uint_eq(schedule_count_faults(&example.schedule), 1);
-	ck_assert_int_eq(episode_length_ns(example.schedule.episodes), S(8));
+	ck_assert_int_eq(episode_length_ns(example.schedule.episodes), S(15));
 	ck_assert_uint_eq(example.schedule.dropped, 15 - WRITER - HELPER);
 	ck_assert_uint_eq(example.failures, SHRINK_REPEATS);
 	ck_assert(!example.is_unfinished);
@@ -219,12 +227,22 @@ START_TEST(a_flaky_failure_is_mostly_shrunk_and_never_lost)
 }
 END_TEST
 
+/* The bug needs more than 6 s. */
+START_TEST(a_long_fault_is_shortened_and_keeps_a_margin)
+{
+	script(bug_of_one_fault, 100, 0);
+	shrink_one_fault(S(60));
+	ck_assert_int_eq(episode_length_ns(example.schedule.episodes), S(15));
+	ck_assert_uint_eq(example.failures, SHRINK_REPEATS);
+}
+END_TEST
+
 START_TEST(a_shorter_fault_that_fails_rarely_gives_way_to_the_longer_one)
 {
 	for (int seed = 0; seed < 100; seed++) {
 		script(bug_of_one_fault, 100, seed);
 		cluster.percent_if_short = 40;
-		shrink_long_schedule(20);
+		shrink_one_fault(S(30));
 		ck_assert_uint_ge(example.failures, SHRINK_RELIABLE);
 	}
 }
@@ -270,6 +288,7 @@ static Suite *module_scripted_cluster_suite(void)
 	tcase_add_test(tc, a_shorter_fault_that_fails_rarely_gives_way_to_the_longer_one);
 	tcase_add_test(tc, a_failure_that_does_not_repeat_is_kept);
 	tcase_add_test(tc, after_a_stop_no_run_begins_and_the_best_so_far_stays);
+	tcase_add_test(tc, a_long_fault_is_shortened_and_keeps_a_margin);
 	suite_add_tcase(s, tc);
 	return s;
 }
