@@ -1,0 +1,81 @@
+/* A kept run of a search: eight episodes, of which the first made aborted records visible. */
+#include "hunt/outcome.h"
+
+#include "base/file.h"
+#include "hunt/hunted_scenario.h"
+#include "kept_run.h"
+#include "scenario/scenario.h"
+#include "unit.h"
+
+enum { EPISODES = 8, PHASE_OF_THIRD = 1 + 2 * PHASES_PER_EPISODE };
+
+static struct loaded_run run;
+static struct yaml_doc doc;
+static struct hunt_schedule schedule;
+
+static void setup(void)
+{
+	struct diags d = DIAGS_INIT;
+	char *path;
+
+	kept_open(&run, "hunt-search");
+	path = path_join(run.dir, "scenario.yaml");
+	ck_assert_int_eq(scenario_read_tree(&doc, path, NULL, &d), 0);
+	schedule = (struct hunt_schedule){.len = EPISODES};
+	diags_release(&d);
+	free(path);
+}
+
+static void teardown(void)
+{
+	yaml_release(&doc);
+	loaded_run_close(&run);
+}
+
+static struct hunt_outcome outcome(void)
+{
+	return hunt_outcome_of(doc.root, &schedule, &run.f, &run.v);
+}
+
+START_TEST(the_damage_names_its_episode_and_workload)
+{
+	struct hunt_outcome o = outcome();
+
+	ck_assert_int_eq(o.result, HUNT_FAILED);
+	ck_assert_str_eq(o.failure.name, "aborted_visible");
+	ck_assert_int_eq(o.episode, 0);
+	ck_assert_uint_eq(o.involved, hunted_workload_bit(doc.root, "writer"));
+	for (size_t i = 0; i < EPISODES; i++)
+		ck_assert(o.was_injected[i]);
+	schedule.failure = hunt_failure_named("lost", NULL);
+	ck_assert_int_eq(outcome().result, HUNT_HELD);
+}
+END_TEST
+
+START_TEST(a_recovery_that_times_out_fails_unless_the_machine_was_overloaded)
+{
+	for (size_t i = 0; i < run.v.len; i++)
+		run.v.expect_result[i].verdict = VERDICT_PASS;
+	run.f.phases[PHASE_OF_THIRD].ended_by = PHASE_END_TIMEOUT;
+	ck_assert_int_eq(outcome().result, HUNT_FAILED);
+	ck_assert_int_eq(outcome().episode, 2);
+	run.f.overloaded = "busy";
+	ck_assert_int_eq(outcome().result, HUNT_UNDECIDED);
+}
+END_TEST
+
+static Suite *outcome_suite(void)
+{
+	Suite *s = suite_create("hunt/outcome");
+	TCase *tc = tcase_create("core");
+
+	tcase_set_timeout(tc, 60);
+	tcase_add_checked_fixture(tc, setup, teardown);
+	tcase_add_test(tc, the_damage_names_its_episode_and_workload);
+	tcase_add_test(tc,
+		       a_recovery_that_times_out_fails_unless_the_machine_was_overloaded);
+	suite_add_tcase(s, tc);
+	return s;
+}
+
+UNIT_SUITE(outcome_suite)
