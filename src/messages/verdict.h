@@ -61,8 +61,8 @@
 	X(FROM_ON, "from {0} on", "с {0}") \
 	X(EXPECT_STALE, "a stale controller for {0}", "прежний контроллер считает себя активным {0}") \
 	X(NO_STALE, "no controller that was stale", "ни один прежний контроллер не считал себя активным") \
-	X(STALE, "node {0}, in epoch {1}, for {2} from {3} on, while node {4} led in epoch {5}", \
-	  "узел {0} в эпохе {1}, в течение {2} начиная с {3}, когда лидером уже был узел {4} в эпохе {5}") \
+	X(STALE, "node {0} still acted as the controller of epoch {1} for {2} from {3} on, while node {4} led in epoch {5}", \
+	  "узел {0} оставался контроллером эпохи {1} в течение {2} начиная с {3}, когда лидером уже был узел {4} в эпохе {5}") \
 	X(EXPECT_LOST, "{0} acknowledged records lost{1}", "потерянных подтверждённых записей: {0}{1}") \
 	X(LOST, "{0} acknowledged records lost, of {1}", \
 	  "{0:потеряна|потеряны|потеряно} {0} из {1} {1:подтверждённой записи|подтверждённых записей|подтверждённых записей}") \

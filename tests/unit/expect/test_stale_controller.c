@@ -156,7 +156,7 @@ START_TEST(a_stale_controller_that_is_expected_passes)
 			 "a stale controller for at least 2.00 s");
 	ck_assert_str_eq(
 		said.expect_result[0].observed.en,
-		"node 1, in epoch 1, for 4.00 s from +12.00 s on, while node 2 led "
+		"node 1 still acted as the controller of epoch 1 for 4.00 s from +12.00 s on, while node 2 led "
 		"in epoch 2");
 }
 END_TEST
