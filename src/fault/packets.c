@@ -67,7 +67,7 @@ static const struct action_row partition_row = {
 		{"{0} cut off[from: from {from}] by a network partition" ONE_WAY_EN
 		 "[listener:, on the {listener} listener only]",
 		 "{0}: разрыв сети[from: с {from}]" ONE_WAY_RU
-		 "[listener:, только listener {listener}]"},
+		 "[listener:, только слушатель {listener}]"},
 	.help = "network partition: drop all packets between two groups of nodes, or between nodes and clients",
 	.example = "partition: {node: controller, for: 20s}",
 	.needs = "a helper image with iptables",
