@@ -283,20 +283,57 @@ static int move_it(struct action_ctx *ctx, const struct reassigned_partition *p,
 }
 
 /* The present replicas, beginning with the one that is to lead. Empty: one of `to` leads already. */
-static int move_order_for_leader(const struct partition_view *seen, const struct ids *to,
+static int move_order_for_leader(const struct partition_view *seen,
+				 const struct ids *replicas, const struct ids *to,
 				 struct ids *out, struct err *e)
 {
-	if (seen && ids_has(to, seen->leader))
+	if (seen && ids_has(to, seen->leader) && ids_has(replicas, seen->leader))
 		return 0;
 	for (size_t i = 0; seen && i < to->len; i++)
-		if (ids_has(&seen->isr, to->id[i])) {
+		if (ids_has(&seen->isr, to->id[i]) && ids_has(replicas, to->id[i])) {
 			ids_add(out, to->id[i]);
-			ids_merge(out, &seen->replicas);
+			ids_merge(out, replicas);
 			return 0;
 		}
 	return err_set(
 		e, CODE_PICKED_WRONG,
 		"no broker of 'to' has a replica of the partition that is in sync; choose one that has, or leave out 'only'");
+}
+
+/* During a reassignment the brokers list the old and the new replicas, so a new order of them would keep both. */
+static int move_read_settled_replicas(const struct reassigned_partition *p,
+				      struct ids *out, struct err *e)
+{
+	bool is_reassigning;
+
+	if (admin_is_reassigning(p->cluster, p->topic, p->partition, p->call_ns,
+				 &is_reassigning, e) < 0)
+		return -1;
+	if (is_reassigning)
+		return err_set(
+			e, CODE_FAULTS_CLASH,
+			"the leader of %s/%d cannot be moved while its replicas are reassigned; wait for the end of that reassignment first",
+			p->topic, p->partition);
+	return admin_replicas(p->cluster, p->topic, p->partition, p->call_ns, out, e);
+}
+
+static int move_find_order(struct action_ctx *ctx, const struct reassigned_partition *p,
+			   const struct ids *to, struct ids *out, struct err *e)
+{
+	struct ids replicas = {0};
+	struct view view = {0};
+	int rc = move_read_settled_replicas(p, &replicas, e);
+
+	if (rc == 0) {
+		action_await_view(ctx, move_is_in_view,
+				  &(struct begun_move){p, &replicas});
+		ctx->copy_view(ctx->arg, &view);
+		rc = move_order_for_leader(view_partition(&view, p->topic, p->partition),
+					   &replicas, to, out, e);
+		view_release(&view);
+	}
+	ids_release(&replicas);
+	return rc;
 }
 
 static bool move_leader_is_in_view(const struct view *v, const void *arg)
@@ -332,14 +369,9 @@ static int move_leader(struct action_ctx *ctx, const struct reassigned_partition
 		       int64_t limit_ns, struct action_result *r, struct strbuf *text,
 		       struct err *e)
 {
-	struct view view = {0};
 	struct ids order = {0};
-	int rc;
+	int rc = move_find_order(ctx, p, &r->nodes, &order, e);
 
-	ctx->copy_view(ctx->arg, &view);
-	rc = move_order_for_leader(view_partition(&view, p->topic, p->partition),
-				   &r->nodes, &order, e);
-	view_release(&view);
 	if (rc < 0)
 		return -1;
 	ids_release(&r->nodes);

@@ -79,19 +79,22 @@ static void look_at_partition(void *arg UNUSED, struct view *out)
 
 static const struct {
 	const char *to, *refused, *calls;
-	int rc;
+	int rc, moving_left;
 } leader_moves[] = {
-	{"kafka3, kafka2", NULL, "move payments/0 2,1\nelect preferred payments/0\n", 0},
+	{"kafka3, kafka2", NULL, "move payments/0 2,1\nelect preferred payments/0\n", 0,
+	 0},
 	{"kafka2", "PREFERRED_LEADER_NOT_AVAILABLE",
-	 "move payments/0 2,1\nelect preferred payments/0\n", -1},
-	{"kafka2, kafka1", NULL, "", 0},
-	{"kafka3", NULL, "", -1},
+	 "move payments/0 2,1\nelect preferred payments/0\n", -1, 0},
+	{"kafka2, kafka1", NULL, "", 0, 0},
+	{"kafka3", NULL, "", -1, 0},
+	{"kafka2", NULL, "", -1, 1},
 };
 
 START_TEST(a_leader_moves_among_the_replicas)
 {
 	ctx.copy_view = look_at_partition;
 	kafka.refused = leader_moves[_i].refused;
+	kafka.moving_left = leader_moves[_i].moving_left;
 	ck_assert_int_eq(act("move", (struct given[]){{"partition", "payments/0", 0},
 						      {"to", leader_moves[_i].to, 0},
 						      {"only", "leader", 0},
