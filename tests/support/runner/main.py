@@ -18,6 +18,7 @@ SEED chooses where a script takes some of its cases; by default it follows from 
 import argparse
 import os
 import re
+import signal
 import sys
 
 import choice
@@ -72,6 +73,7 @@ def main() -> int:
         print(f"run.sh: {mistake}", file=sys.stderr)
         return 2
     if arguments.list:
+        signal.signal(signal.SIGPIPE, signal.SIG_DFL)
         for part in chosen:
             print(part.seconds, "alone" if part.is_alone else "shared", part)
         return 0
