@@ -1,6 +1,7 @@
 /* history_records.c - the history of a record or a transaction of kchaos' producers, from their ledgers. */
 #include "analyse/history/history_steps.h"
 
+#include "analyse/records/copies.h"
 #include "analyse/records/retention.h"
 #include "base/mem.h"
 #include "base/spill.h"
@@ -117,17 +118,10 @@ static uint64_t history_count_stored(const struct run *run, struct record_ref fi
 
 /* ---- readers ---- */
 
-/* The n-th receipt of a copying workload is its n-th record after the warm-up. */
-static void history_add_copy(struct history_draft *d, size_t copier, uint64_t seq)
+static void history_add_copy(struct history_draft *d, size_t copier, uint64_t receipt)
 {
-	struct ledger_cursor at = {0};
-	struct produced row;
+	uint64_t seq = copier_first_copy(d->run, copier) + receipt;
 
-	for (const uint8_t *p;
-	     (p = ledger_next_row(d->run, LEDGER_PRODUCED, copier, &at));) {
-		produced_unpack(&row, p);
-		seq += row.warm;
-	}
 	history_add(
 		d, HISTORY_AT_END, HISTORY_NOTE,
 		history_count_stored(d->run, record_ref_of(copier, seq), seq + 1, &seq)

@@ -5,6 +5,8 @@
  * record is copied if one of those was read back. Behind the last record that was copied of a partition nothing is
  * missing yet.
  */
+#include "analyse/records/copies.h"
+
 #include "analyse/records/steps.h"
 #include "base/mem.h"
 #include "base/spill.h"
@@ -34,13 +36,22 @@ static bool writes_source(const struct copies *c, size_t workload)
 	       strcmp(all[workload].topic, all[c->to->workload].source) == 0;
 }
 
-/* Warm-up records come first, and are no copies. */
-static uint32_t first_copy(const struct records *r)
+/* The mark `warm` alone does not tell the warm-up: copies that were in flight when their client was killed have it, too. */
+uint32_t copier_first_copy(const struct run *run, size_t copier)
 {
+	struct ledger_cursor at = {0};
+	const uint8_t *p = ledger_next_row(run, LEDGER_CONSUMED, copier,
+					   &(struct ledger_cursor){0});
+	struct consumed first = {.received_ns = INT64_MAX};
+	struct produced row;
 	uint32_t n = 0;
 
-	for (size_t i = 0; i < r->len; i++)
-		n += (r->items[i].flags & RECORD_WARM) != 0;
+	if (p)
+		consumed_unpack(&first, p);
+	while ((p = ledger_next_row(run, LEDGER_PRODUCED, copier, &at))) {
+		produced_unpack(&row, p);
+		n += row.warm && row.due_ns < first.received_ns;
+	}
 	return n;
 }
 
@@ -58,7 +69,7 @@ static void note_copy(struct copies *c, const struct consumed *row)
 static void read_copies(struct copies *c)
 {
 	const struct records *own = &c->records[c->to->workload];
-	uint32_t seq = first_copy(own);
+	uint32_t seq = copier_first_copy(c->f->run, c->to->workload);
 	struct ledger_cursor at = {0};
 	struct consumed row;
 
