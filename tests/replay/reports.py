@@ -21,6 +21,7 @@ WHOLE_RUNS = ("minority-outage", "majority-outage", "homework", "shop-fails")
 WHOLE_SHAPES = ("en.text", "en.summary", "en.md", "ru.md", "en.details", "en.junit", "en.tap")
 # What a run prints at its end, with the two lines that follow it.
 SCREEN = 46
+ACTIONS_ON_SCREEN, ACTION_LINES = 7, 3
 # Style, scripts and the chart library, which a build may have to do without.
 CARRIED = re.compile(r"^<(style|script|footer)>.*?</(style|script|footer)>[^\n]*\n", re.MULTILINE | re.DOTALL)
 
@@ -68,7 +69,10 @@ def too_long(name):
     clients = tuple(x["name"] for x in (results.get("application") or {}).get("clients", []))
     paragraphs = kept.report(name, "en.short").split("\n\n")
     lines = "\n\n".join(x for x in paragraphs if not x.startswith(clients)).count("\n")
-    return [f"{name} takes {lines} lines"] if lines > SCREEN and results["verdict"] == "pass" else []
+    # Actions and three outages never give way.
+    is_shortest = sum(" s  " in line[:11] and " unavailable " in line for line in paragraphs[0].splitlines()) <= 3
+    further = sum(x["action"] != "wait" for x in results["actions"]) - ACTIONS_ON_SCREEN if is_shortest else 0
+    return [f"{name} takes {lines} lines"] if lines > SCREEN + ACTION_LINES * max(further, 0) and results["verdict"] == "pass" else []
 
 
 def conclude(what, complaints):
