@@ -212,6 +212,27 @@ static void outage_split_by_reason(const struct reason_ctx *reason_ctx,
 	}
 }
 
+/* Acknowledged records fail with their transaction, so the cause may be as late as the request to commit it. */
+static int64_t outage_latest_cause_ns(const struct findings *f, const struct window *w)
+{
+	int64_t first_ns = w->outage.from_latest_ns, by_ns = begun_by_ns(f, w);
+	struct ledger_cursor at = {0};
+	struct produced t;
+
+	if (!workload_is_transactional(&f->run->header.plan.workloads[w->workload]) ||
+	    !w->errors[0].count)
+		return by_ns;
+	for (const uint8_t *p;
+	     (p = ledger_next_row(f->run, LEDGER_REQUESTS, w->workload, &at));) {
+		produced_unpack(&t, p);
+		if (t.sent_ns >= first_ns)
+			return t.due_ns <= first_ns && t.outcome != OUTCOME_ACKED
+				       ? ns_max(by_ns, t.sent_ns)
+				       : by_ns;
+	}
+	return by_ns;
+}
+
 /* The exact moment of a failure is unknown: the start interval of an outage belongs to its first reason. */
 static void reason_intervals_extend_first(const struct reason_ctx *reason_ctx,
 					  const struct state_history *c,
@@ -222,9 +243,9 @@ static void reason_intervals_extend_first(const struct reason_ctx *reason_ctx,
 	while (first < reason_intervals->len &&
 	       reason_intervals->at[first].reason == REASON_UNKNOWN)
 		first++;
-	if (first == reason_intervals->len ||
+	if (first == 0 || first == reason_intervals->len ||
 	    reason_intervals->at[first].from_ns >
-		    begun_by_ns(reason_ctx->f, c->window) + SHARP_NS)
+		    outage_latest_cause_ns(reason_ctx->f, c->window) + SHARP_NS)
 		return;
 	for (size_t i = 0; i < first; i++) {
 		reason_intervals->at[i].reason = reason_intervals->at[first].reason;

@@ -477,7 +477,10 @@ def check_window(claims: Claims, window: Json, remarks: Remarks) -> None:
     time = claims.run.time
     label = f"reason: {claims.service.name} {window['part']} from {time(begin)} to {time(end)}"
     # The start of an outage is not exact: what held at its latest start may stand for all of it.
-    early = window["from_latest_ns"] - begin
+    # Records fail with their transaction, which ends later.
+    first = window["from_latest_ns"]
+    ends = [t.sent for t in claims.service.transactions if t.due <= first <= t.sent and t.outcome != ACKED]
+    early = max([first, *ends]) - begin
     times = {reason["name"]: reason["ns"] for reason in window["reasons"]}
     remarks.hold(
         abs(sum(times.values()) - (end - begin)) <= MS, f"{label}: its reasons do not add up"
