@@ -111,6 +111,26 @@ static void layers_add_load(struct period_layer *idle, struct period_layer *late
 		layer_add(idle, last_ns, f->end_ns);
 }
 
+/* A bucket may reach into a phase in which no request failed. */
+static struct span bucket_without_clean_phases(const struct findings *f,
+					       const struct workload_finding *w,
+					       struct span s)
+{
+	for (size_t i = 0; w->phases && i < f->run->header.plan.n_phases; i++) {
+		const struct phase_finding *p = &f->phases[i];
+
+		if (!p->begun || w->phases[i].rejected || w->phases[i].unknown)
+			continue;
+		if (p->begin_ns <= s.from_ns && p->end_ns > s.from_ns &&
+		    p->end_ns < s.to_ns)
+			s.from_ns = p->end_ns;
+		else if (p->begin_ns > s.from_ns && p->begin_ns < s.to_ns &&
+			 p->end_ns >= s.to_ns)
+			s.to_ns = p->begin_ns;
+	}
+	return s;
+}
+
 /* An application may fail most requests, and yet serve too many in between for an outage. */
 static void layer_add_failures(struct period_layer *l, const struct findings *f,
 			       const struct workload_finding *w)
@@ -123,7 +143,7 @@ static void layer_add_failures(struct period_layer *l, const struct findings *f,
 
 		if (2 * ((uint64_t)r->rejected + r->unknown) > r->due &&
 		    !joined_covered((struct spans){w->any, w->n_any}, s))
-			layer_add(l, s.from_ns, s.to_ns);
+			*GROW(l->spans, l->len) = bucket_without_clean_phases(f, w, s);
 	}
 }
 
