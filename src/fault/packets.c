@@ -67,7 +67,9 @@ static const struct action_row partition_row = {
 		{"{0} cut off[from: from {from}] by a network partition" ONE_WAY_EN
 		 "[listener:, on the {listener} listener only]",
 		 "{0}: разрыв сети[from: с {from}]" ONE_WAY_RU
-		 "[listener:, только слушатель {listener}]"},
+		 "[listener=controller:, только слушатель контроллера]"
+		 "[listener=replication:, только слушатель репликации]"
+		 "[listener=clients:, только слушатель клиентов]"},
 	.help = "network partition: drop all packets between two groups of nodes, or between nodes and clients",
 	.example = "partition: {node: controller, for: 20s}",
 	.needs = "a helper image with iptables",

@@ -55,6 +55,11 @@
 	  "лидер, отрезанный от контроллера, не может подтвердить запись с acks=all") \
 	X(RULE_RETURNING_REPLICA, "acks=all waits until the connections of a returning replica work again", \
 	  "запись с acks=all ждёт, пока восстановятся соединения вернувшейся реплики") \
+	X(RULE_CONNECTIONS_RETRY, "after a network partition, connections wait for the next retry of TCP", \
+	  "после разрыва сети соединения ждут следующей повторной передачи TCP") \
+	X(RULE_CONGESTED_LINK, "the link of a node is too slow for its traffic", "канал узла слишком медленный для его трафика") \
+	X(RULE_CLIENT_TIMES_OUT, "a client that gets no response waits until its request times out", \
+	  "клиент, не получивший ответа, ждёт истечения тайм-аута запроса") \
 	X(RULE_CLIENT_MOVES, "the client has to find the new leader", "клиент должен найти нового лидера") \
 	X(RULE_CLIENT_BACKS_OFF, "clients retry a killed broker only every 10 s at most", \
 	  "клиенты обращаются к упавшему брокеру всё реже, вплоть до одного раза в 10 с") \

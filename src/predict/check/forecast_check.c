@@ -270,6 +270,10 @@ static struct message expected_rule(const char *name)
 		{RULE_JAVA_CONSUMER_WAITS, MSG_RULE_CLIENT_MOVES},
 		{RULE_CLIENT_BACKS_OFF, MSG_RULE_CLIENT_BACKS_OFF},
 		{RULE_FROZEN_LEADER, MSG_RULE_FROZEN_LEADER},
+		{RULE_CONNECTIONS_RETRY, MSG_RULE_CONNECTIONS_RETRY},
+		{RULE_CONGESTED_LINK, MSG_RULE_CONGESTED_LINK},
+		{RULE_JAVA_TIMES_OUT, MSG_RULE_CLIENT_TIMES_OUT},
+		{RULE_REQUEST_REPEATED, MSG_RULE_CLIENT_TIMES_OUT},
 		{RULE_NO_BOOTSTRAP, MSG_RULE_NO_BOOTSTRAP},
 		{RULE_MEMBER_KILLED, MSG_RULE_MEMBER_KILLED},
 		{RULE_READER_AWAY, MSG_RULE_READER_AWAY},
@@ -298,7 +302,7 @@ static struct message observed_outage(const struct workload_plan *w,
 		return MESSAGE(EXPECTED_LATE, message_textf("%.0f", c->late * 100));
 	if (c->observed_ns <= w->late_after_ns || !c->window)
 		return MESSAGE_PLAIN(EXPECTED_NO_OUTAGE);
-	length = c->bar_decides ? message_units("%.2f ±%.2f s", ns_to_s(c->observed_ns),
+	length = c->bar_decides ? message_units("%.2f s ±%.2f", ns_to_s(c->observed_ns),
 						ns_to_s(c->bar_ns))
 				: message_duration(c->observed_ns);
 	return MESSAGE(EXPECTED_OBSERVED, length,

@@ -296,6 +296,7 @@ static struct message story_action_failure(const struct findings *f,
 static struct message story_client_proof(const char *proof)
 {
 	static const char *const words[][2] = {
+		{" had not run out", " ещё не истёк"},
 		{" had ", " читал "},
 		{" has ", " читает "},
 		{" joins", " входит в группу"},
@@ -306,8 +307,7 @@ static struct message story_client_proof(const char *proof)
 		{" runs", " работает"},
 		{" records in flight", " зап. без ответа"},
 		{" for up to ", " до "},
-		{" without an error", " без ошибки"},
-		{" had not run out", " ещё не истёк"}};
+		{" without an error", " без ошибки"}};
 	struct strbuf russian = STRBUF_INIT;
 	struct message m;
 
