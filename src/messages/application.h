@@ -104,6 +104,8 @@
 	  "без идемпотентности повтор может записать запись дважды; в этом прогоне этого не видно") \
 	X(APP_RESENT, "sent again by the application, which idempotence does not cover: {0} {0:record was|records were} duplicated", \
 	  "повторная отправка самим приложением, от которой идемпотентность не защищает: дубликатов: {0}") \
+	X(APP_RENUMBERED, "retried in a new producer epoch, which idempotence does not cover: {0} {0:record was|records were} duplicated", \
+	  "повтор в новой эпохе продюсера, от которого идемпотентность не защищает: дубликатов: {0}") \
 	X(APP_EARLY_COMMIT, "commit before processing: {0} {0:id is|ids are} in {1} and committed, but not in {2}", \
 	  "фиксация до обработки: идентификаторы ({0}) есть в {1} и зафиксированы, но их нет в {2}") \
 	X(APP_REPROCESSED, "processed twice: {0} {0:id is|ids are} more often in {1} than in {2}", \
@@ -140,6 +142,7 @@
 	X(FOUND_WARNING, "warning: {0}", "предупреждение: {0}") \
 	X(FOUND_DESPITE_ACKS, "despite acks=all", "несмотря на acks=all") \
 	X(FOUND_RETRIES, "retries without idempotence", "повторы без идемпотентности") \
+	X(FOUND_RENUMBERED, "retried in a new producer epoch", "повтор в новой эпохе продюсера") \
 	X(FOUND_RESENT, "sent again by the application", "повторная отправка самим приложением") \
 	X(FIX_REST, "fix the other findings first; `kchaos report` shows where and when", \
 	  "сначала исправьте остальное; где и когда это случилось, показывает `kchaos report`") \

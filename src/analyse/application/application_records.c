@@ -33,11 +33,23 @@ static void client_judge_losses(struct application_client *c)
 			->is_risk = true;
 }
 
+static struct message resent_text(const struct captured_client *s, uint64_t n)
+{
+	struct message m;
+
+	if (s->renumbered && s->renumbered >= n)
+		return MESSAGE(APP_RENUMBERED, message_number(n));
+	m = MESSAGE(APP_RESENT, message_number(n - s->renumbered));
+	if (s->renumbered)
+		message_append(&m, "; ",
+			       MESSAGE(APP_RENUMBERED, message_number(s->renumbered)));
+	return m;
+}
+
 struct client_problem *client_add_duplicates(struct application_client *c, uint64_t n)
 {
 	if (c->seen->is_idempotent)
-		return client_add_problem(c, PROBLEM_RESENT, n,
-					  MESSAGE(APP_RESENT, message_number(n)));
+		return client_add_problem(c, PROBLEM_RESENT, n, resent_text(c->seen, n));
 	return client_add_problem(c, PROBLEM_RETRIES, n,
 				  MESSAGE(APP_RETRIES, message_number(n)));
 }

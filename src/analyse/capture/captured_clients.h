@@ -189,6 +189,8 @@ struct captured_client {
 	/* Stored records that a new process of its service or program has stored once more. They are
 	 * not among records.duplicated; they may also be other events with the same content. */
 	uint64_t rewritten;
+	/* Of records.duplicated: the same record, timestamp included, in a later epoch of the same producer id. */
+	uint64_t renumbered;
 	/* records in the responses to its fetches, repetitions included */
 	uint64_t fetched;
 	/* by kind, then by time */
@@ -230,7 +232,7 @@ struct capture_findings {
 bool clients_share_origin(const struct captured_client *a,
 			  const struct captured_client *b);
 
-/* What an idempotent client duplicates, the application has sent again, as at-least-once delivery allows. */
+/* No setting prevents what an idempotent client duplicates, and at-least-once delivery allows it. */
 static inline bool client_may_send_again(const struct findings *f,
 					 const struct captured_client *c)
 {

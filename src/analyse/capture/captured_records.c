@@ -284,11 +284,32 @@ static bool record_may_be_stored(const struct record_fate *fate)
 	return fate->is_stored || fate->unknown;
 }
 
+/* A library that has lost track of its sequence numbers raises its epoch, and sends what was in flight as new. */
+static uint64_t record_count_renumbered(const struct record_fate *fate)
+{
+	const struct send *copy = record_first_copy(fate->first);
+	uint64_t n = 0;
+
+	for (const struct send *s = copy; s != fate->last;) {
+		s = s->again;
+		if (s->place != PLACE_STORED)
+			continue;
+		n += s->batch->row.producer_id == copy->batch->row.producer_id &&
+		     s->batch->row.epoch > copy->batch->row.epoch &&
+		     !(s->batch->row.flags & WRITE_TRANSACTIONAL) &&
+		     s->timestamp_ms == copy->timestamp_ms;
+		copy = s;
+	}
+	return n;
+}
+
 static void record_count_copies(const struct captured_run *run,
 				const struct record_fate *fate, struct tally *n)
 {
 	if (fate->copies > 1) {
 		n->duplicated += fate->copies - 1;
+		fate->first->batch->connection->client->renumbered +=
+			record_count_renumbered(fate);
 		client_add_damage(run, DAMAGE_DUPLICATED, fate->first,
 				  record_first_copy(fate->first), fate->copies - 1);
 	}

@@ -112,6 +112,9 @@ static struct message problem_cause(const struct application_client *c,
 
 	if (p->kind == PROBLEM_ACKS)
 		return message_text(c->seen->acks & USED_ACKS_0 ? "acks=0" : "acks=1");
+	if (p->kind == PROBLEM_RESENT && c->seen->renumbered)
+		return c->seen->renumbered >= p->count ? MESSAGE_PLAIN(FOUND_RENUMBERED)
+						       : message_copy(&p->text);
 	for (size_t i = 0; i < ARRAY_LEN(rows); i++)
 		if (rows[i].kind == p->kind)
 			return message_make(rows[i].cause, NULL);
