@@ -112,7 +112,8 @@ def compare_rows(r: Reports, name: str, kind: str, bars: list[Bar], is_watched: 
 
 def compare_chronology(r: Reports, name: str, bars: list[Bar]) -> Iterator[str]:
     listed = re.findall(rf"^\| \+([\d.]+) s \| {name}: ({'|'.join(EVENTS)}) \|$", r.writeup, re.MULTILINE)
-    drawn = [bar for bar in bars if bar.state in EVENTS]
+    cut = re.search(r"^\| \+([\d.]+) s \|[^|]*\|\n\n\d+ more rows? \w+ not shown", r.writeup.partition("Chronology and recovery\n")[2], re.MULTILINE)
+    drawn = [bar for bar in bars if bar.state in EVENTS and (not cut or bar.start < float(cut[1]) + 0.006)]
     if len(listed) != len(drawn) or any(
             state != bar.state or abs(float(at) - bar.start) > 0.006 for (at, state), bar in zip(listed, drawn)):
         yield f"{name}: the chronology has {listed}, the page {drawn}"

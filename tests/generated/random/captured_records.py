@@ -179,8 +179,17 @@ class CapturedRecords:
         }
         self.total = total(self.counts.values())
 
-    def in_topics(self, topics: set[str]) -> Bounds:
-        return total(bounds for (_, topic), bounds in self.counts.items() if topic in topics)
+    def in_topics(self, topics: set[str], without: set[Client]) -> Bounds:
+        return total(bounds for (client, topic), bounds in self.counts.items() if topic in topics and client not in without)
+
+    def idempotent_clients(self) -> set[Client]:
+        clients = self.capture.clients
+        return set(clients.values()) - {clients.get(write.connection) for write in self.capture.writes if write.producer_id < 0}
+
+    def idempotent_topics(self) -> set[str]:
+        """Those that no other client writes to."""
+        idempotent = self.idempotent_clients()
+        return {topic for _, topic in self.counts} - {topic for client, topic in self.counts if client not in idempotent}
 
     def not_captured(self) -> Spans:
         """A broker answered, and had no capture."""

@@ -89,12 +89,19 @@ class Ids:
         late = [seq for seq in reversed(missing) if sent[seq] > after]
         return {*early[: reported.get("before_start", 0)], *late[: reported.get("behind_poison", 0)]}
 
-    def counted(self, member: str) -> int:
-        """What an expectation counts: with at-least-once, only duplicates that the first topic has."""
+    def counted(self, member: str, idempotent_topics: set[str]) -> int:
+        """What an expectation counts: with at-least-once, only duplicates that the first topic has.
+
+        Those of idempotent writers count only if they reach a place outside Kafka.
+        """
         if member != "duplicated" or not self.allows_redelivery:
             return self.totals()[member]
         first = next((s for s in self.stages if s.planned["kind"] == "topic"), None)
-        return sum(min(first.excess(n), self.last_excess(n)) for n in self.requests if first)
+        if not first:
+            return 0
+        is_idempotent = first.planned["target"] in idempotent_topics
+        last = [s for s in self.last_stages if not (is_idempotent and s.planned["kind"] == "topic")]
+        return sum(min(first.excess(n), max((s.excess(n) for s in last), default=0)) for n in self.requests)
 
     def last_excess(self, seq: int) -> int:
         return max(stage.excess(seq) for stage in self.last_stages)

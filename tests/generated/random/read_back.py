@@ -93,6 +93,23 @@ def count_transactions(run: Recording, producer: Json) -> Counter[str]:
     return counts
 
 
+def count_miscopied(run: Recording, copier: Json) -> int:
+    """Records without a copy, up to the last one copied, and surplus copies. Its last records are those of its receipts."""
+    number = run.workloads.index(copier)
+    visible = {row.seq for row in run.found if row.producer == number}
+    receipts = run.received(copier)
+    copied = [row for seq, row in enumerate(receipts, len(run.produced(copier)) - len(receipts)) if seq in visible]
+    copies = Counter((row.producer, row.seq) for row in copied)
+    last = dict(sorted((row.partition, row.offset) for row in copied))
+    return sum(
+        abs(copies[producer, row.seq] - 1)
+        for producer, workload in enumerate(run.workloads)
+        if workload["kind"] == "produce" and workload["topic"] == copier["source"] and not is_bulk(workload)
+        for row in run.produced(workload)
+        if row.outcome == ACKED and 0 <= row.offset <= last.get(row.partition, -1)
+    )
+
+
 def check_missing(name: str, counts: Counter[str], said: Json, remarks: Remarks) -> None:
     """Where records were removed, kchaos may leave open what became of some. `counts` follows it."""
     fates = ("lost", "expired", "compacted")

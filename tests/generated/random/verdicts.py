@@ -15,7 +15,7 @@ from changes import (
     voters_of,
 )
 from ids import Ids
-from read_back import is_complete, keeps_everything
+from read_back import count_miscopied, is_complete, keeps_everything
 from recording import ACKED, Json, Period, Sent, has_transactions
 from remarks import Remarks
 from returns import Returns
@@ -220,7 +220,8 @@ class Expectation:
 
     def of_application(self, member: str) -> tuple[int, int]:
         """Bounds. In a topic with ids, the larger of the two counts applies."""
-        of_ids = sum(ids.counted(member) for ids in self.ids)
+        idempotent_topics = self.facts.captured.idempotent_topics() if self.facts.captured else set()
+        of_ids = sum(ids.counted(member, idempotent_topics) for ids in self.ids)
         if not self.captured:
             return of_ids, of_ids
         if self.captured.is_corrupted:
@@ -229,8 +230,10 @@ class Expectation:
         before_last = {topic for ids in self.ids for topic in ids.topics(slice(-1))}
         with_ids = before_last.union(*(ids.topics(slice(-1, None)) for ids in self.ids))
         others = {topic for _, topic in self.captured.counts} - with_ids
-        both = self.captured.in_topics(with_ids if member == "lost" else with_ids - before_last)
-        alone = self.captured.in_topics(others)
+        may_repeat = member == "duplicated" and self.run.plan.get("allows_redelivery")
+        excused = self.captured.idempotent_clients() if may_repeat else set()
+        both = self.captured.in_topics(with_ids if member == "lost" else with_ids - before_last, excused)
+        alone = self.captured.in_topics(others, excused)
         times = max((stage.times for ids in self.ids for stage in ids.stages), default=1)
         # With acks=0, a client takes for stored what it has sent.
         is_blind = member == "lost" and any(write.acks == 0 for write in self.captured.capture.writes)
@@ -254,6 +257,12 @@ class Expectation:
         allowed = self.within_limits(sum(low for low, _ in counts), high)
         allowed.may_pass &= bool(counts) and high <= self.number.get("at_most", inf)
         return allowed
+
+    def not_exactly_once(self) -> Allowed:
+        copiers = [w for w in self.run.workloads if w.get("source") and w["name"] in self.names("produce")]
+        if not all(keeps_everything(self.run, w["topic"]) for w in copiers):
+            raise NotCheckedError
+        return self.exactly(sum(count_miscopied(self.run, w) for w in copiers))
 
     def isr_changes(self) -> Allowed:
         topics = [self.text["topic"]] if "topic" in self.text else own_topics(self.run)
@@ -618,6 +627,7 @@ KINDS: dict[str, Callable[[Expectation], Allowed]] = {
     "unaccounted": lambda e: e.counted("unaccounted"),
     "torn_transactions": lambda e: e.counted("torn"),
     "aborted_visible": lambda e: e.counted("aborted_visible"),
+    "not_exactly_once": Expectation.not_exactly_once,
     "recovered": Expectation.recovered,
     "replicas": Expectation.replicas,
     "exited": Expectation.exited,
