@@ -5,7 +5,7 @@
 #define SHORTEST_NS (2 * NS_PER_S)
 
 /* A failure may need a leader or coordinator on another node than it has in one run. */
-enum { TRIES_OF_SUSPECT = 3 };
+enum { TRIES_OF_SUSPECT = 3, OTHER_ROLES_MAX = 3 };
 
 struct shrinker {
 	const struct hunt_space *space;
@@ -242,9 +242,49 @@ static void shrinker_repeat(struct shrinker *k, struct hunt_example *x)
 	}
 }
 
+static bool aim_may_replace(const struct hunt_aim *a, const struct hunt_aim *old,
+			    uint64_t dropped)
+{
+	return a->role != old->role && a->keys && old->keys &&
+	       strcmp(a->action, old->action) == 0 && a->after < 0 &&
+	       !(a->flags & (AIM_LEAVES_NO_BROKER | AIM_HITS_CLIENT)) &&
+	       !(a->workloads & dropped);
+}
+
+/* False: there is no run for it. */
+static bool shrinker_try_aim(struct shrinker *k, size_t aim)
+{
+	struct hunt_example x = {.schedule = k->best.schedule};
+
+	x.schedule.episodes[0].faults[0].aim = aim;
+	if (!shrinker_may_try(k, &x.schedule))
+		return false;
+	x.outcome = shrinker_run(k, &x.schedule, "aiming at another role");
+	if (x.outcome.result == HUNT_FAILED)
+		shrinker_repeat(k, &x);
+	if (x.failures >= SHRINK_RELIABLE)
+		k->best = x;
+	return true;
+}
+
+/* A single fault may fail only when its node has a second role by chance. The roles of the cluster stand last. */
+static void shrinker_try_other_roles(struct shrinker *k)
+{
+	const struct hunt_aim *old =
+		&k->space->aims[k->best.schedule.episodes->faults->aim];
+	size_t left = OTHER_ROLES_MAX;
+
+	for (size_t aim = k->space->len;
+	     aim-- && left && k->best.failures < SHRINK_RELIABLE;)
+		if (aim_may_replace(&k->space->aims[aim], old, k->best.schedule.dropped))
+			left -= shrinker_try_aim(k, aim);
+}
+
 static void shrinker_settle(struct shrinker *k)
 {
 	shrinker_repeat(k, &k->best);
+	if (schedule_count_faults(&k->best.schedule) == 1)
+		shrinker_try_other_roles(k);
 	while (k->best.failures < SHRINK_RELIABLE && k->n_larger) {
 		struct hunt_example *x = &k->larger[--k->n_larger];
 

@@ -116,7 +116,8 @@ static void script(int (*bug)(const struct hunt_schedule *s), unsigned percent, 
 	rng_init(&cluster.rng, (uint64_t)seed, "cluster");
 	space = (struct hunt_space){.len = AIMS, .droppable = 15};
 	for (size_t i = 0; i < AIMS; i++)
-		space.aims[i] = (struct hunt_aim){.keys = keys,
+		space.aims[i] = (struct hunt_aim){.action = keys,
+						  .keys = keys,
 						  .role = i / 3,
 						  .kind = i,
 						  .after = -1,
@@ -270,6 +271,20 @@ START_TEST(after_a_stop_no_run_begins_and_the_best_so_far_stays)
 }
 END_TEST
 
+static int bug_of_another_role(const struct hunt_schedule *s)
+{
+	return episode_with(s, AIMS - 2, 0);
+}
+
+START_TEST(a_fault_that_hit_a_role_by_chance_is_aimed_at_it)
+{
+	script(bug_of_another_role, 100, 1);
+	shrink_one_fault(S(15));
+	ck_assert_uint_eq(example.schedule.episodes->faults->aim, AIMS - 2);
+	ck_assert_uint_eq(example.failures, SHRINK_REPEATS);
+}
+END_TEST
+
 static Suite *module_scripted_cluster_suite(void)
 {
 	Suite *s = suite_create("hunt/module_scripted_cluster");
@@ -289,6 +304,7 @@ static Suite *module_scripted_cluster_suite(void)
 	tcase_add_test(tc, a_failure_that_does_not_repeat_is_kept);
 	tcase_add_test(tc, after_a_stop_no_run_begins_and_the_best_so_far_stays);
 	tcase_add_test(tc, a_long_fault_is_shortened_and_keeps_a_margin);
+	tcase_add_test(tc, a_fault_that_hit_a_role_by_chance_is_aimed_at_it);
 	suite_add_tcase(s, tc);
 	return s;
 }
