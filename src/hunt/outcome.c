@@ -1,5 +1,9 @@
 #include "hunt/outcome.h"
 
+#include "analyse/application/application.h"
+#include "analyse/application/subject.h"
+#include "base/mem.h"
+#include "expect/accepted.h"
 #include "expect/headline.h"
 #include "hunt/hunted_scenario.h"
 
@@ -179,4 +183,20 @@ struct hunt_outcome hunt_outcome_of(const struct ynode *root,
 		o.result = hunt_is_decided(f, v) ? HUNT_HELD : HUNT_UNDECIDED;
 	}
 	return o;
+}
+
+void hunt_list_warnings(const struct findings *f, size_t run, struct text_list *out)
+{
+	for (struct subject s = {0}; subject_next_client(f, &s);)
+		for (size_t i = 0; i < s.client->n_problems; i++) {
+			const struct client_problem *p = &s.client->problems[i];
+			char *line;
+
+			if (!p->count || problem_acceptance(f, s.client, p))
+				continue;
+			line = xasprintf("run %zu, %s: %s", run, s.client->name.en,
+					 p->text.en);
+			text_list_add(out, line);
+			free(line);
+		}
 }

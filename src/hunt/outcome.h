@@ -20,4 +20,7 @@ const struct expect_result *hunt_failed_result(const struct findings *f,
 					       const struct verdicts *v,
 					       const struct hunt_failure *wanted);
 
+/* Adds a line for each damage that fails nothing, such as duplicates with at-least-once delivery. */
+void hunt_list_warnings(const struct findings *f, size_t run, struct text_list *out);
+
 #endif

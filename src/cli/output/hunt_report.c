@@ -75,6 +75,12 @@ void hunt_report_coverage(struct tree *out, const struct hunt_space *space,
 	hunt_report_untried(out, space, c);
 }
 
+void hunt_report_warnings(struct tree *out, const struct text_list *warnings)
+{
+	for (size_t i = 0; i < warnings->len; i++)
+		(void)tree_add_entry(out, "warning", HUNT_COLUMN, warnings->items[i]);
+}
+
 void hunt_report_nothing(struct tree *out, const struct hunt_coverage *c,
 			 const struct ynode *scenario, const struct text_list *expected,
 			 const struct text_list *held)

@@ -10,6 +10,7 @@
 
 void hunt_report_coverage(struct tree *out, const struct hunt_space *space,
 			  const struct hunt_coverage *c);
+void hunt_report_warnings(struct tree *out, const struct text_list *warnings);
 void hunt_report_nothing(struct tree *out, const struct hunt_coverage *c,
 			 const struct ynode *scenario, const struct text_list *expected,
 			 const struct text_list *held);

@@ -57,6 +57,8 @@ static struct hunt_outcome hunt_judge_run(struct hunt_runs *h,
 	o = hunt_outcome_of(h->doc.root, s, &run.f, &run.v);
 	o.run = h->runner.done;
 	hunt_note_expectations(h, &run.v, s->len > 0);
+	if (o.result == HUNT_HELD)
+		hunt_list_warnings(&run.f, o.run, &h->warnings);
 	if (!h->runner.is_quiet && o.result != HUNT_HELD && s->len)
 		(void)fprintf(stderr, "  %s: %s\n",
 			      o.result == HUNT_FAILED ? "failed" : "undecided",
@@ -229,6 +231,7 @@ void hunt_runs_close(struct hunt_runs *h)
 	yaml_release(&h->doc);
 	text_list_release(&h->held);
 	text_list_release(&h->expected);
+	text_list_release(&h->warnings);
 	free(h->file);
 	free(h->stem);
 	free(h->dir);

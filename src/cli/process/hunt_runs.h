@@ -27,6 +27,8 @@ struct hunt_runs {
 	struct hunt_ops ops;
 	/* Expectations as they are written: those that have held under faults, and all. */
 	struct text_list held, expected;
+	/* damage in runs that passed, since the scenario allows it */
+	struct text_list warnings;
 };
 
 /* Checks the scenario, and makes the folder of the runs. */

@@ -64,6 +64,24 @@ START_TEST(a_recovery_that_times_out_fails_unless_the_machine_was_overloaded)
 }
 END_TEST
 
+/* After all brokers were killed, the leader refused a retry, and Java's client raised its epoch. */
+START_TEST(damage_that_the_scenario_allows_is_a_warning)
+{
+	struct text_list warnings = {0};
+	struct loaded_run shop;
+
+	kept_open(&shop, "hunt-new-epoch");
+	ck_assert_int_eq(shop.v.overall, VERDICT_PASS);
+	hunt_list_warnings(&shop.f, 5, &warnings);
+	ck_assert_uint_eq(warnings.len, 1);
+	ck_assert_str_eq(
+		warnings.items[0],
+		"run 5, api: retried in a new producer epoch, which idempotence does not cover: 3 records were duplicated");
+	text_list_release(&warnings);
+	loaded_run_close(&shop);
+}
+END_TEST
+
 static Suite *outcome_suite(void)
 {
 	Suite *s = suite_create("hunt/outcome");
@@ -74,6 +92,7 @@ static Suite *outcome_suite(void)
 	tcase_add_test(tc, the_damage_names_its_episode_and_workload);
 	tcase_add_test(tc,
 		       a_recovery_that_times_out_fails_unless_the_machine_was_overloaded);
+	tcase_add_test(tc, damage_that_the_scenario_allows_is_a_warning);
 	suite_add_tcase(s, tc);
 	return s;
 }
