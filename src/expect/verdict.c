@@ -456,14 +456,28 @@ static void sentence_add_left_out(struct message *sentence, const struct finding
 		message_append(sentence, "; ", left_out);
 }
 
-/* A PASS of an application is no plain one if something was found or not tried. */
+static void sentence_add_left_out_phases(struct message *sentence,
+					 const struct findings *f)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < f->run->header.plan.n_phases; i++)
+		n += f->phases[i].ended_by == PHASE_END_LEFT_OUT;
+	if (n)
+		message_append(sentence, "; ",
+			       MESSAGE(SENTENCE_PHASES_LEFT_OUT, message_number(n)));
+}
+
+/* A PASS is no plain one if something was found or not tried. */
 static void sentence_add_checklist(struct message *sentence, const struct findings *f)
 {
 	const struct application *a = subject_of_capture(f).application;
 	size_t warnings = 0, untried = 0;
 
-	if (!a)
+	if (!a) {
+		sentence_add_left_out_phases(sentence, f);
 		return;
+	}
 	for (struct subject s = {0}; subject_next_client(f, &s);)
 		for (size_t i = 0; i < s.client->n_problems; i++)
 			warnings += !problem_acceptance(f, s.client,

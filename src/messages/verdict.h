@@ -60,6 +60,8 @@
 	X(CONTROLLER_ABSENT, "no active controller {0}", "активного контроллера нет {0}") \
 	X(FROM_ON, "from {0} on", "с {0}") \
 	X(EXPECT_STALE, "a stale controller for {0}", "прежний контроллер считает себя активным {0}") \
+	X(STALE_HIDDEN, "node {0}, the former controller, was cut off from clients, so kchaos could not ask it", \
+	  "узел {0}, прежний контроллер, был отрезан от клиентов, и kchaos не мог его опросить") \
 	X(NO_STALE, "no controller that was stale", "ни один прежний контроллер не считал себя активным") \
 	X(STALE, "node {0} still acted as the controller of epoch {1} for {2} from {3} on, while node {4} led in epoch {5}", \
 	  "узел {0} оставался контроллером эпохи {1} в течение {2} начиная с {3}, когда лидером уже был узел {4} в эпохе {5}") \
@@ -163,6 +165,7 @@
 	X(FIX_OVERLOADED, "close other programs, lower the rates or use fewer nodes", \
 	  "закройте другие программы, уменьшите нагрузку или число узлов") \
 	X(SENTENCE_LEFT_OUT, "ran without {0}", "не запускались: {0}") \
+	X(SENTENCE_PHASES_LEFT_OUT, "{0} {0:phase was|phases were} left out", "пропущено фаз: {0}") \
 	X(LEFT_OUT_IMAGE, "its image is not here", \
 	  "нет образа") \
 	X(LEFT_OUT_NEEDS, "it needs {0}", "зависит от {0}") \

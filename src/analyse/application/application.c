@@ -314,11 +314,7 @@ static void application_add_left_out(const struct findings *f, struct applicatio
 
 	for (size_t i = 0; i < h->plan.n_phases; i++)
 		if (f->phases[i].ended_by == PHASE_END_LEFT_OUT)
-			application_add_unseen(
-				a, MESSAGE(APP_UNSEEN_PHASE,
-					   message_phase_name(&h->plan.phases[i]),
-					   message_recorded(fact_value(
-						   f->phases[i].end_fact, "why"))));
+			application_add_unseen(a, message_left_out_phase(f, i));
 	for (size_t i = 0; i < h->topology.n_aux_services; i++)
 		if (plan_ignores(&h->plan, h->topology.aux_services[i].name))
 			message_append(&ignored, ", ",

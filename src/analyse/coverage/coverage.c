@@ -1,6 +1,7 @@
 #include "analyse/coverage/coverage.h"
 
 #include "analyse/application/application.h"
+#include "analyse/findings/phase_name.h"
 #include "base/mem.h"
 
 struct coverage_item *coverage_add(struct coverage *c, enum covered_kind kind,
@@ -64,6 +65,15 @@ static void cover_application(const struct application *a, struct coverage *c)
 	}
 }
 
+/* Those of an application are among what it has not seen. */
+static void cover_left_out_phases(const struct findings *f, struct coverage *c)
+{
+	for (size_t i = 0; i < f->run->header.plan.n_phases; i++)
+		if (f->phases[i].ended_by == PHASE_END_LEFT_OUT)
+			coverage_add(c, COVERED_FAULT, NULL, message_left_out_phase(f, i))
+				->state = COVERAGE_NOT_TRIED;
+}
+
 void find_coverage(struct findings *f)
 {
 	struct coverage *c = f->coverage = xcalloc(1, sizeof(*c));
@@ -78,7 +88,9 @@ void find_coverage(struct findings *f)
 		cover_health(f, c);
 	else
 		cover_cluster(f, c);
-	if (f->application && !findings_idle_ns(f))
+	if (!f->application)
+		cover_left_out_phases(f, c);
+	else if (!findings_idle_ns(f))
 		cover_application(f->application, c);
 }
 

@@ -69,9 +69,9 @@ void short_print_coverage(const struct text *t)
 	const struct application *a = subject_of_capture(t->f).application;
 	struct message phases = MESSAGE_NONE, untried, faults;
 
-	if (!a || findings_idle_ns(t->f))
+	if (findings_idle_ns(t->f))
 		return;
-	for (size_t i = 0; i < t->plan->n_phases; i++)
+	for (size_t i = 0; a && i < t->plan->n_phases; i++)
 		if (phase_has_lost(t->f, i))
 			message_append(&phases, ", ",
 				       message_textf("'%s'", t->plan->phases[i].name));

@@ -129,6 +129,28 @@ START_TEST(a_record_on_its_way_is_not_unserved)
 }
 END_TEST
 
+/* The phase after it only waits, or has a fault. */
+START_TEST(a_run_whose_faults_were_left_out_does_not_pass)
+{
+	struct event *end;
+
+	(void)fake_phase(&judged_run, "partition", 30000, 30000);
+	end = &judged_run.run.timeline.at[judged_run.run.timeline.len - 1];
+	free(end->text);
+	event_set_fact(end, FACT(LEFT_OUT, "no helper image"));
+	(void)fake_phase(&judged_run, "last", 30000, 32000);
+	fake_action(&judged_run, _i ? "kill" : "wait", 1, 30010, 30020);
+	verdict_load(30000, 30000);
+	verdict_number(fake_expect(&judged_run, "rejected", RUN), "at_most", 0);
+	if (_i) {
+		verdict_expect(VERDICT_PASS);
+		ck_assert_ptr_nonnull(strstr(said.sentence.en, "; 1 phase was left out"));
+	} else {
+		expect_inconclusive("'partition' was left out: no helper image");
+	}
+}
+END_TEST
+
 static Suite *unmeasured_suite(void)
 {
 	Suite *s = suite_create("expect/verdict_unmeasured");
@@ -146,6 +168,7 @@ static Suite *unmeasured_suite(void)
 			    (int)ARRAY_LEN(of_controllers));
 	tcase_add_test(tc, records_that_the_first_fault_hit_are_not_the_steady_phase);
 	tcase_add_loop_test(tc, a_record_on_its_way_is_not_unserved, 0, 2);
+	tcase_add_loop_test(tc, a_run_whose_faults_were_left_out_does_not_pass, 0, 2);
 	return s;
 }
 
