@@ -41,6 +41,56 @@ static int episode_phase(const struct findings *f, const struct hunt_schedule *s
 	       PHASES_PER_EPISODE * (int)(s->len - episode);
 }
 
+static bool phase_was_left_out(const struct findings *f, int phase)
+{
+	return phase >= 0 && f->phases[phase].ended_by == PHASE_END_LEFT_OUT;
+}
+
+/* It changed nothing, as when an earlier fault has stopped the node of its role. */
+static bool action_missed(const struct action_finding *a)
+{
+	return a->failed && a->requested_ns == NEVER;
+}
+
+/* Only the episodes of the search are optional. A scenario that is being shrunk needs all its faults. */
+static bool phase_missed_a_fault(const struct findings *f, int phase)
+{
+	bool has_missed = false;
+
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+
+		if (a->phase != phase || !a->failed)
+			continue;
+		if (!action_missed(a))
+			return false;
+		has_missed = true;
+	}
+	return has_missed && phase >= 0 && f->run->header.plan.phases[phase].is_optional;
+}
+
+void hunt_excuse_missed_faults(const struct findings *f, struct verdicts *v)
+{
+	size_t n = f->run->header.plan.n_phases;
+	struct findings excused = *f;
+	bool has_missed = false;
+
+	excused.phases = xcalloc(n + 1, sizeof(*excused.phases));
+	for (size_t i = 0; i < n; i++) {
+		excused.phases[i] = f->phases[i];
+		if (f->phases[i].ended_by == PHASE_END_UNTIL &&
+		    phase_missed_a_fault(f, (int)i)) {
+			excused.phases[i].ended_by = PHASE_END_LEFT_OUT;
+			has_missed = true;
+		}
+	}
+	if (has_missed) {
+		verdicts_release(v);
+		verdicts_make(v, &excused, 0);
+	}
+	free(excused.phases);
+}
+
 /* -1: the time is unknown. */
 static int episode_at(const struct findings *f, const struct hunt_schedule *s,
 		      int64_t at_ns)
@@ -48,9 +98,11 @@ static int episode_at(const struct findings *f, const struct hunt_schedule *s,
 	int found = 0;
 
 	for (size_t i = 1; i < s->len; i++) {
-		const struct phase_finding *p = &f->phases[episode_phase(f, s, i)];
+		int phase = episode_phase(f, s, i);
 
-		found = p->begun && p->begin_ns <= at_ns ? (int)i : found;
+		if (f->phases[phase].begun && f->phases[phase].begin_ns <= at_ns &&
+		    !phase_was_left_out(f, phase))
+			found = (int)i;
 	}
 	return at_ns == NEVER || !s->len ? -1 : found;
 }
@@ -60,7 +112,7 @@ static bool episode_was_injected(const struct findings *f, int phase)
 	for (size_t i = 0; i < f->n_actions; i++)
 		if (f->actions[i].phase == phase && f->actions[i].failed)
 			return false;
-	return f->phases[phase].ended && f->phases[phase].ended_by != PHASE_END_LEFT_OUT;
+	return f->phases[phase].ended && !phase_was_left_out(f, phase);
 }
 
 /* The first phase of an episode whose wait has timed out; -1: none. */
@@ -133,7 +185,7 @@ static uint64_t hunt_involved(const struct ynode *root, const struct findings *f
 	return bits;
 }
 
-/* One without a subject, such as `aborted_visible` without an abort, hides no failure. */
+/* An expectation hides no failure if it has no subject, as `aborted_visible` without an abort, or its episode does not count. */
 static bool hunt_is_decided(const struct findings *f, const struct verdicts *v)
 {
 	bool has_held = false;
@@ -142,7 +194,9 @@ static bool hunt_is_decided(const struct findings *f, const struct verdicts *v)
 		const struct expect_result *j = &v->expect_result[i];
 
 		if (j->verdict == VERDICT_INCONCLUSIVE &&
-		    j->code != CODE_HAD_NOTHING_TO_CHECK)
+		    j->code != CODE_HAD_NOTHING_TO_CHECK &&
+		    !phase_was_left_out(f, j->expect->phase) &&
+		    !phase_missed_a_fault(f, j->expect->phase))
 			return false;
 		has_held |= j->verdict == VERDICT_PASS && !j->is_idle;
 	}
@@ -153,7 +207,8 @@ static bool hunt_is_decided(const struct findings *f, const struct verdicts *v)
 static bool hunt_blames_cluster(const struct findings *f, int phase)
 {
 	for (size_t i = 0; i < f->n_actions; i++)
-		if (f->actions[i].failed && f->actions[i].phase <= phase &&
+		if (f->actions[i].failed && !action_missed(&f->actions[i]) &&
+		    f->actions[i].phase <= phase &&
 		    f->actions[i].phase > phase - PHASES_PER_EPISODE)
 			return false;
 	return !f->overloaded;
@@ -167,8 +222,10 @@ struct hunt_outcome hunt_outcome_of(const struct ynode *root,
 	struct hunt_outcome o = {.result = HUNT_FAILED};
 	int unrecovered = hunt_unrecovered_phase(f, s);
 
-	for (size_t i = 0; i < s->len; i++)
+	for (size_t i = 0; i < s->len; i++) {
 		o.was_injected[i] = episode_was_injected(f, episode_phase(f, s, i));
+		o.was_left_out[i] = phase_was_left_out(f, episode_phase(f, s, i));
+	}
 	if (j) {
 		o.failure = hunt_failure_of(f, j->expect);
 		o.episode = episode_at(f, s, hunt_damage_ns(f, s, j->expect));
@@ -198,5 +255,16 @@ void hunt_list_warnings(const struct findings *f, size_t run, struct text_list *
 					 p->text.en);
 			text_list_add(out, line);
 			free(line);
+		}
+}
+
+void hunt_list_obstacles(const struct findings *f, struct text_list *out)
+{
+	for (size_t i = 0; i < f->run->header.plan.n_phases; i++)
+		if (phase_was_left_out(f, (int)i)) {
+			const char *why = fact_value(f->phases[i].end_fact, "why");
+
+			if (!text_list_has(out, why))
+				text_list_add(out, why);
 		}
 }

@@ -10,6 +10,9 @@
 #include "hunt/schedule.h"
 #include "yaml/tree.h"
 
+/* Makes the verdicts anew, as if the episodes in which a fault found no node had been left out. Call it first. */
+void hunt_excuse_missed_faults(const struct findings *f, struct verdicts *v);
+
 /* `root`: as in hunted_scenario.h. */
 struct hunt_outcome hunt_outcome_of(const struct ynode *root,
 				    const struct hunt_schedule *s,
@@ -22,5 +25,7 @@ const struct expect_result *hunt_failed_result(const struct findings *f,
 
 /* Adds a line for each damage that fails nothing, such as duplicates with at-least-once delivery. */
 void hunt_list_warnings(const struct findings *f, size_t run, struct text_list *out);
+/* Adds why episodes were left out, unless the list has that reason. */
+void hunt_list_obstacles(const struct findings *f, struct text_list *out);
 
 #endif

@@ -125,6 +125,8 @@ struct hunt_outcome {
 	uint64_t involved;
 	/* All faults of the episode took effect. */
 	bool was_injected[EPISODES_MAX];
+	/* It did not begin, because one of its faults is not possible here. */
+	bool was_left_out[EPISODES_MAX];
 };
 
 struct hunt_ops {

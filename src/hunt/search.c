@@ -27,7 +27,41 @@ struct episode_source {
 	struct time_spent alone, overlapped;
 	/* how often an aim has followed another one, and any */
 	unsigned pairs[AIMS_MAX][AIMS_MAX], follows[AIMS_MAX];
+	/* An aim is neither until an episode has shown it. */
+	bool is_possible[AIMS_MAX], is_impossible[AIMS_MAX];
 };
+
+static bool source_rules_out(const struct episode_source *s, size_t aim)
+{
+	int after = s->space->aims[aim].after;
+
+	return s->is_impossible[aim] || (after >= 0 && s->is_impossible[after]);
+}
+
+static bool source_has_aim(const struct episode_source *s)
+{
+	for (size_t i = 0; i < s->space->len; i++)
+		if (!source_rules_out(s, i))
+			return true;
+	return false;
+}
+
+/* An episode that was left out shows which aim is impossible only if all its other aims have worked before. */
+static void source_learn(struct episode_source *s, const struct hunt_episode *e,
+			 bool was_injected, bool was_left_out)
+{
+	size_t untried = 0, aim = 0;
+
+	for (const struct hunt_fault *f = e->faults; f < e->faults + e->len; f++) {
+		s->is_possible[f->aim] |= was_injected;
+		if (!s->is_possible[f->aim]) {
+			untried++;
+			aim = f->aim;
+		}
+	}
+	if (was_left_out && untried == 1)
+		s->is_impossible[aim] = true;
+}
 
 static size_t source_choose_aim(struct episode_source *s, const struct time_spent *spent)
 {
@@ -40,7 +74,7 @@ static size_t source_choose_aim(struct episode_source *s, const struct time_spen
 			     spent->role_ns[a->role] / 4 +
 			     (int64_t)rng_below(&s->rng, CHANCE_NS);
 
-		if (ns < least_ns) {
+		if (ns < least_ns && !source_rules_out(s, i)) {
 			least_ns = ns;
 			best = i;
 		}
@@ -117,7 +151,8 @@ static void source_add_overlap(struct episode_source *s, struct hunt_episode *e)
 		uint64_t uses = ((uint64_t)s->pairs[last->aim][i] << 32) +
 				((uint64_t)s->follows[i] << 8) + rng_below(&s->rng, 256);
 
-		if (uses < least && aim_may_join(s->space, i, e)) {
+		if (uses < least && !source_rules_out(s, i) &&
+		    aim_may_join(s->space, i, e)) {
 			least = uses;
 			next.aim = i;
 		}
@@ -191,20 +226,26 @@ void hunt_search(struct hunt_search *out, const struct hunt_space *space,
 	*out = (struct hunt_search){0};
 	source->space = space;
 	rng_init(&source->rng, seed, "hunt");
-	while (space->len && o->result != HUNT_FAILED && o->result != HUNT_STOPPED) {
+	while (source_has_aim(source) && o->result != HUNT_FAILED &&
+	       o->result != HUNT_STOPPED) {
 		batch_ns = ns_min(batch_ns + BATCH_STEP_NS, BATCH_MOST_NS);
 		source_fill(source, &out->schedule, batch_ns,
 			    until_ns - ops->now(ops->arg) - ops->frame_ns);
 		if (!out->schedule.len)
 			break;
 		out->outcome = ops->run(ops->arg, &out->schedule, "searching");
-		for (size_t i = 0; i < out->schedule.len; i++)
-			if (o->was_injected[i] &&
-			    (o->result == HUNT_HELD || o->result == HUNT_FAILED))
-				hunt_coverage_add(&out->coverage,
-						  &out->schedule.episodes[i]);
+		for (size_t i = 0; i < out->schedule.len; i++) {
+			const struct hunt_episode *e = &out->schedule.episodes[i];
+
+			source_learn(source, e, o->was_injected[i], o->was_left_out[i]);
+			if (o->was_left_out[i])
+				out->coverage.left_out++;
+			else if (o->was_injected[i] &&
+				 (o->result == HUNT_HELD || o->result == HUNT_FAILED))
+				hunt_coverage_add(&out->coverage, e);
 			else
 				out->coverage.undecided++;
+		}
 	}
 	free(source);
 }

@@ -16,7 +16,7 @@ struct hunt_coverage {
 	} aims[AIMS_MAX];
 	size_t episodes, overlapping;
 	/* the other episodes */
-	size_t undecided;
+	size_t left_out, undecided;
 };
 
 struct hunt_search {

@@ -78,6 +78,16 @@ static void schedule_drop_episodes(struct hunt_schedule *s, size_t from, size_t 
 	s->len -= to - from;
 }
 
+/* The further runs have no optional phases, and would end with an error. */
+static void example_drop_left_out(struct hunt_example *x)
+{
+	for (size_t i = x->schedule.len; i--;)
+		if (x->outcome.was_left_out[i]) {
+			schedule_drop_episodes(&x->schedule, i, i + 1);
+			x->outcome.episode -= x->outcome.episode > (int)i;
+		}
+}
+
 static bool shrinker_try_only(struct shrinker *k, int first, int last, size_t tries)
 {
 	struct hunt_schedule s = k->best.schedule;
@@ -304,6 +314,7 @@ void hunt_shrink(struct hunt_example *x, const struct hunt_space *space,
 		.space = space, .ops = ops, .until_ns = until_ns, .best = *x, .tries = 1};
 
 	k.best.schedule.failure = x->outcome.failure;
+	example_drop_left_out(&k.best);
 	shrink_to_suspect(&k);
 	shrink_episodes(&k);
 	for (size_t i = 0; i < k.best.schedule.len; i++)

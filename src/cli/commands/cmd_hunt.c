@@ -127,7 +127,8 @@ static int hunt_execute(struct hunt *h, struct err *e)
 		return code;
 	hunt_search(&h->search, &h->runs.space, &h->runs.ops, h->runs.seed, h->search_ns);
 	hunt_report_coverage(&h->told, &h->runs.space, &h->search.coverage);
-	hunt_report_warnings(&h->told, &h->runs.warnings);
+	hunt_report_list(&h->told, "obstacle", &h->runs.obstacles);
+	hunt_report_list(&h->told, "warning", &h->runs.warnings);
 	code = h->search.outcome.result == HUNT_FAILED ? hunt_conclude_failure(h, e)
 						       : hunt_conclude_nothing(h, e);
 	return series_save_and_print(&h->told, h->runs.dir, "hunt.md",

@@ -68,6 +68,9 @@ void hunt_report_coverage(struct tree *out, const struct hunt_space *space,
 		(void)tree_add_table(out, &t);
 	strbuf_addf(&text, "%zu, of which %zu had overlapping faults", c->episodes,
 		    c->overlapping);
+	if (c->left_out)
+		strbuf_addf(&text, "; %zu more had a fault that is not possible here",
+			    c->left_out);
 	if (c->undecided)
 		strbuf_addf(&text, "; %zu more gave no answer, and do not count",
 			    c->undecided);
@@ -75,10 +78,10 @@ void hunt_report_coverage(struct tree *out, const struct hunt_space *space,
 	hunt_report_untried(out, space, c);
 }
 
-void hunt_report_warnings(struct tree *out, const struct text_list *warnings)
+void hunt_report_list(struct tree *out, const char *label, const struct text_list *list)
 {
-	for (size_t i = 0; i < warnings->len; i++)
-		(void)tree_add_entry(out, "warning", HUNT_COLUMN, warnings->items[i]);
+	for (size_t i = 0; i < list->len; i++)
+		(void)tree_add_entry(out, label, HUNT_COLUMN, list->items[i]);
 }
 
 void hunt_report_nothing(struct tree *out, const struct hunt_coverage *c,
@@ -102,12 +105,13 @@ void hunt_report_nothing(struct tree *out, const struct hunt_coverage *c,
 		(void)tree_add(
 			out, BLOCK_PARAGRAPH,
 			BOLD_TEXT(
-				"NOTHING FOUND") " in %zu episode%s. This is no proof of safety: another seed or more time tries other schedules.",
-			c->episodes, c->episodes == 1 ? "" : "s");
+				"NOTHING FOUND") " in %zu episode%s%s. This is no proof of safety: another seed or more time tries other schedules.",
+			c->episodes, c->episodes == 1 ? "" : "s",
+			c->left_out ? "; some faults are not possible here" : "");
 	else
 		(void)tree_add(
 			out, BLOCK_PARAGRAPH, BOLD_TEXT("INCONCLUSIVE") " %s",
-			c->undecided
+			c->undecided || c->left_out
 				? "No episode gave an answer; `kchaos report` of each run says why."
 				: "No episode fitted into the time; raise '--for'.");
 }

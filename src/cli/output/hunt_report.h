@@ -10,7 +10,8 @@
 
 void hunt_report_coverage(struct tree *out, const struct hunt_space *space,
 			  const struct hunt_coverage *c);
-void hunt_report_warnings(struct tree *out, const struct text_list *warnings);
+/* An entry for each item. */
+void hunt_report_list(struct tree *out, const char *label, const struct text_list *list);
 void hunt_report_nothing(struct tree *out, const struct hunt_coverage *c,
 			 const struct ynode *scenario, const struct text_list *expected,
 			 const struct text_list *held);

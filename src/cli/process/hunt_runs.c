@@ -25,22 +25,33 @@ int hunt_runs_load(const struct hunt_runs *h, size_t run, struct loaded_run *out
 	char *dir = hunt_run_dir(h, run);
 	int rc = loaded_run_open(out, dir, 0, e);
 
+	if (rc == 0)
+		hunt_excuse_missed_faults(&out->f, &out->v);
 	free(dir);
 	return rc;
 }
 
 static void hunt_note_expectations(struct hunt_runs *h, const struct verdicts *v,
-				   bool had_faults)
+				   bool counts)
 {
 	for (size_t i = 0; i < v->len; i++) {
 		const struct expect_result *j = &v->expect_result[i];
 
 		if (!text_list_has(&h->expected, j->expect->text))
 			text_list_add(&h->expected, j->expect->text);
-		if (had_faults && j->verdict == VERDICT_PASS && !j->is_idle &&
+		if (counts && j->verdict == VERDICT_PASS && !j->is_idle &&
 		    !j->is_accepted && !text_list_has(&h->held, j->expect->text))
 			text_list_add(&h->held, j->expect->text);
 	}
+}
+
+static void hunt_note_obstacles(struct hunt_runs *h, const struct findings *f)
+{
+	size_t known = h->obstacles.len;
+
+	hunt_list_obstacles(f, &h->obstacles);
+	for (size_t i = known; !h->runner.is_quiet && i < h->obstacles.len; i++)
+		(void)fprintf(stderr, "  left out: %s\n", h->obstacles.items[i]);
 }
 
 static struct hunt_outcome hunt_judge_run(struct hunt_runs *h,
@@ -56,7 +67,8 @@ static struct hunt_outcome hunt_judge_run(struct hunt_runs *h,
 	}
 	o = hunt_outcome_of(h->doc.root, s, &run.f, &run.v);
 	o.run = h->runner.done;
-	hunt_note_expectations(h, &run.v, s->len > 0);
+	hunt_note_expectations(h, &run.v, s->len > 0 && o.result == HUNT_HELD);
+	hunt_note_obstacles(h, &run.f);
 	if (o.result == HUNT_HELD)
 		hunt_list_warnings(&run.f, o.run, &h->warnings);
 	if (!h->runner.is_quiet && o.result != HUNT_HELD && s->len)
@@ -232,6 +244,7 @@ void hunt_runs_close(struct hunt_runs *h)
 	text_list_release(&h->held);
 	text_list_release(&h->expected);
 	text_list_release(&h->warnings);
+	text_list_release(&h->obstacles);
 	free(h->file);
 	free(h->stem);
 	free(h->dir);

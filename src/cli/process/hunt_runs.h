@@ -29,6 +29,8 @@ struct hunt_runs {
 	struct text_list held, expected;
 	/* damage in runs that passed, since the scenario allows it */
 	struct text_list warnings;
+	/* why episodes were left out */
+	struct text_list obstacles;
 };
 
 /* Checks the scenario, and makes the folder of the runs. */

@@ -22,6 +22,8 @@ static struct scripted {
 	int (*bug)(const struct hunt_schedule *s);
 	unsigned percent, percent_if_short;
 	uint64_t needs;
+	/* aims, as bits */
+	unsigned impossible;
 	bool hides_episode, injects_nothing;
 	enum hunt_result otherwise;
 	size_t runs, stops_at;
@@ -75,8 +77,16 @@ static int bug_of_two_episodes(const struct hunt_schedule *s)
 	return at < 0 ? -1 : episode_with(s, LEADER, (size_t)at + 1);
 }
 
+static bool episode_is_impossible(const struct hunt_episode *e)
+{
+	for (size_t i = 0; i < e->len; i++)
+		if (cluster.impossible & 1U << e->faults[i].aim)
+			return true;
+	return false;
+}
+
 static struct hunt_outcome scripted_run(UNUSED void *arg, const struct hunt_schedule *s,
-					UNUSED const char *purpose)
+					const char *purpose)
 {
 	int at = cluster.bug(s);
 	struct hunt_outcome o = {.result = cluster.otherwise,
@@ -90,8 +100,11 @@ static struct hunt_outcome scripted_run(UNUSED void *arg, const struct hunt_sche
 
 	ck_assert(!(s->dropped & WRITER));
 	cluster.now_ns += S(20) + schedule_cost_ns(&space, s);
-	for (size_t i = 0; i < s->len; i++)
-		o.was_injected[i] = !cluster.injects_nothing;
+	for (size_t i = 0; i < s->len; i++) {
+		o.was_left_out[i] = episode_is_impossible(&s->episodes[i]);
+		o.was_injected[i] = !cluster.injects_nothing && !o.was_left_out[i];
+		ck_assert(!o.was_left_out[i] || strcmp(purpose, "searching") == 0);
+	}
 	if (cluster.runs == cluster.stops_at)
 		o.result = HUNT_STOPPED;
 	else if (at >= 0 && !(s->dropped & cluster.needs) &&
@@ -137,9 +150,12 @@ static void shrink_long_schedule(int minutes)
 		.outcome = {.result = HUNT_FAILED,
 			    .involved = WRITER,
 			    .episode = cluster.hides_episode ? -1 : LEADER}};
-	for (size_t i = 0; i < example.schedule.len; i++)
+	for (size_t i = 0; i < example.schedule.len; i++) {
 		example.schedule.episodes[i] = (struct hunt_episode){
 			{{AIMS - 1, 0, S(6)}, {i, S(3), S(15)}}, 2};
+		example.outcome.was_left_out[i] = episode_is_impossible(
+			&example.schedule.episodes[i]);
+	}
 	hunt_shrink(&example, &space, &ops, MINUTES(minutes));
 	ck_assert_int_le(cluster.now_ns, MINUTES(minutes));
 }
@@ -285,6 +301,39 @@ START_TEST(a_fault_that_hit_a_role_by_chance_is_aimed_at_it)
 }
 END_TEST
 
+START_TEST(a_fault_that_is_not_possible_is_given_up_and_the_others_are_covered)
+{
+	script(no_bug, 0, _i);
+	cluster.impossible = 1U << FOLLOWERS | 1U << LEADER;
+	hunt_search(&search, &space, &ops, (uint64_t)_i, MINUTES(60));
+	ck_assert_uint_le(search.coverage.left_out, 8);
+	ck_assert_uint_eq(search.coverage.undecided, 0);
+	for (size_t i = 0; i < AIMS; i++)
+		ck_assert((search.coverage.aims[i].times == 0) ==
+			  (i == FOLLOWERS || i == LEADER || i == LAST_IN_SYNC));
+}
+END_TEST
+
+START_TEST(a_search_ends_when_no_fault_is_possible)
+{
+	script(no_bug, 0, 0);
+	cluster.impossible = ~0U;
+	hunt_search(&search, &space, &ops, 1, MINUTES(600));
+	ck_assert_uint_eq(search.coverage.episodes, 0);
+	ck_assert_uint_le(cluster.runs, 6);
+}
+END_TEST
+
+START_TEST(episodes_that_were_left_out_are_not_run_again)
+{
+	script(_i ? bug_of_two_episodes : bug_of_one_fault, 100, 0);
+	cluster.impossible = 1U << 0 | 1U << (LEADER - 1);
+	shrink_long_schedule(120);
+	ck_assert_uint_eq(schedule_count_faults(&example.schedule), _i ? 2 : 1);
+	ck_assert_uint_eq(example.failures, SHRINK_REPEATS);
+}
+END_TEST
+
 static Suite *module_scripted_cluster_suite(void)
 {
 	Suite *s = suite_create("hunt/module_scripted_cluster");
@@ -305,6 +354,11 @@ static Suite *module_scripted_cluster_suite(void)
 	tcase_add_test(tc, after_a_stop_no_run_begins_and_the_best_so_far_stays);
 	tcase_add_test(tc, a_long_fault_is_shortened_and_keeps_a_margin);
 	tcase_add_test(tc, a_fault_that_hit_a_role_by_chance_is_aimed_at_it);
+	tcase_add_loop_test(
+		tc, a_fault_that_is_not_possible_is_given_up_and_the_others_are_covered,
+		0, SEEDS);
+	tcase_add_test(tc, a_search_ends_when_no_fault_is_possible);
+	tcase_add_loop_test(tc, episodes_that_were_left_out_are_not_run_again, 0, 2);
 	suite_add_tcase(s, tc);
 	return s;
 }

@@ -64,6 +64,59 @@ START_TEST(a_recovery_that_times_out_fails_unless_the_machine_was_overloaded)
 }
 END_TEST
 
+START_TEST(an_episode_that_was_left_out_does_not_spoil_the_others)
+{
+	struct fact why = FACT(LEFT_OUT, "no helper image");
+	struct expect_plan of_third = {.phase = PHASE_OF_THIRD};
+	struct text_list obstacles = {0};
+
+	for (size_t i = 0; i < run.v.len; i++)
+		run.v.expect_result[i].verdict = i ? VERDICT_PASS : VERDICT_INCONCLUSIVE;
+	run.v.expect_result[0].expect = &of_third;
+	run.v.expect_result[0].code = CODE_PHASE_UNFINISHED;
+	of_third.kind = run.v.expect_result[1].expect->kind;
+	ck_assert_int_eq(outcome().result, HUNT_UNDECIDED);
+	run.f.phases[PHASE_OF_THIRD].ended_by = PHASE_END_LEFT_OUT;
+	run.f.phases[PHASE_OF_THIRD].end_fact = &why;
+	ck_assert_int_eq(outcome().result, HUNT_HELD);
+	ck_assert(outcome().was_left_out[2] && !outcome().was_injected[2]);
+	hunt_list_obstacles(&run.f, &obstacles);
+	hunt_list_obstacles(&run.f, &obstacles);
+	ck_assert_uint_eq(obstacles.len, 1);
+	ck_assert_str_eq(obstacles.items[0], "no helper image");
+	text_list_release(&obstacles);
+	fact_release(&why);
+}
+END_TEST
+
+/* The first fault of the third episode failed: before its request, or after it. */
+START_TEST(a_fault_that_found_no_node_spoils_only_its_episode)
+{
+	struct action_finding *a = run.f.actions;
+
+	while (a->phase != PHASE_OF_THIRD || !a->is_fault)
+		a++;
+	a->failed = true;
+	if (!_i) {
+		a->requested_ns = NEVER;
+		a->is_fault = false;
+	}
+	schedule.failure = hunt_failure_named("lost", NULL);
+	verdicts_release(&run.v);
+	verdicts_make(&run.v, &run.f, 0);
+	ck_assert_int_eq(outcome().result, HUNT_UNDECIDED);
+	hunt_excuse_missed_faults(&run.f, &run.v);
+	ck_assert_int_eq(outcome().result, _i ? HUNT_UNDECIDED : HUNT_HELD);
+	ck_assert(outcome().was_injected[3]);
+	ck_assert(!outcome().was_injected[2] && !outcome().was_left_out[2]);
+	for (size_t i = 0; i < run.v.len; i++)
+		run.v.expect_result[i].verdict = VERDICT_PASS;
+	schedule.failure = (struct hunt_failure){0};
+	run.f.phases[PHASE_OF_THIRD].ended_by = PHASE_END_TIMEOUT;
+	ck_assert_int_eq(outcome().result, _i ? HUNT_UNDECIDED : HUNT_FAILED);
+}
+END_TEST
+
 /* After all brokers were killed, the leader refused a retry, and Java's client raised its epoch. */
 START_TEST(damage_that_the_scenario_allows_is_a_warning)
 {
@@ -93,6 +146,8 @@ static Suite *outcome_suite(void)
 	tcase_add_test(tc,
 		       a_recovery_that_times_out_fails_unless_the_machine_was_overloaded);
 	tcase_add_test(tc, damage_that_the_scenario_allows_is_a_warning);
+	tcase_add_test(tc, an_episode_that_was_left_out_does_not_spoil_the_others);
+	tcase_add_loop_test(tc, a_fault_that_found_no_node_spoils_only_its_episode, 0, 2);
 	suite_add_tcase(s, tc);
 	return s;
 }
