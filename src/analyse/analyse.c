@@ -195,6 +195,7 @@ void findings_release(struct findings *f)
 	free(f->node_spans);
 	free(f->controllers);
 	free(f->stale_controllers);
+	free(f->hidden_controllers);
 	free(f->reconciliations);
 	free(f->transactions);
 	free(f->replicas.all);

@@ -30,11 +30,29 @@ static void add_clock(const struct evaluation *j, const struct stale_controller 
 		r->caveat = caveat_new(CODE_CLOCK_UNSURE, caveat);
 }
 
+/* NULL: the verdict is the same, however long a hidden controller was stale. */
+static struct caveat *hidden_controller_caveat(const struct evaluation *j,
+					       const struct measured_value *seen)
+{
+	const struct stale_controller *s;
+	struct measured_value most = *seen;
+
+	most.value = (double)stale_longest_ns(j->f->hidden_controllers,
+					      j->f->n_hidden_controllers, j->from_ns,
+					      j->to_ns, &s);
+	if (most.value <= seen->value ||
+	    measured_value_passes(&most) == measured_value_passes(seen))
+		return NULL;
+	return caveat_new(CODE_NOT_OBSERVED,
+			  MESSAGE(STALE_HIDDEN, message_textf("%d", s->node)));
+}
+
 static void stale_controller_check_limit(struct evaluation *j, const char *limit,
 					 bool at_most)
 {
 	const struct stale_controller *s;
-	int64_t ns = findings_stale_ns(j->f, j->from_ns, j->to_ns, &s);
+	int64_t ns = stale_longest_ns(j->f->stale_controllers, j->f->n_stale_controllers,
+				      j->from_ns, j->to_ns, &s);
 	struct measured_value r = {.value = (double)ns,
 				   .bar = s ? (double)SEEN_WITHIN_NS : 0,
 				   .limit = (double)evaluation_num(j, limit),
@@ -42,6 +60,8 @@ static void stale_controller_check_limit(struct evaluation *j, const char *limit
 				   .observed = stale_controller_format(j, s, ns)};
 
 	r.caveat = evaluation_controller_caveat(j);
+	if (!r.caveat)
+		r.caveat = hidden_controller_caveat(j, &r);
 	if (!r.caveat && s)
 		add_clock(j, s, &r);
 	evaluation_add(j, &r);

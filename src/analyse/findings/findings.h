@@ -59,6 +59,9 @@ struct findings {
 	size_t controller_changes;                  /* to another node or epoch */
 	struct stale_controller *stale_controllers; /* by their end */
 	size_t n_stale_controllers;
+	/* Former controllers that a fault hid from kchaos, with the longest time that they can have been stale. */
+	struct stale_controller *hidden_controllers;
+	size_t n_hidden_controllers;
 	/* what was observed, if the run ended because its load was not served; else NULL */
 	const char *overloaded;
 	int64_t overloaded_ns;   /* when that was found */
@@ -144,9 +147,9 @@ const struct transactions_finding *findings_transactions(const struct findings *
 size_t findings_controller_changes(const struct findings *f, int64_t from_ns,
 				   int64_t to_ns);
 
-/* The longest time within [from, to) that a controller was stale; *out: this controller; NULL: none. */
-int64_t findings_stale_ns(const struct findings *f, int64_t from_ns, int64_t to_ns,
-			  const struct stale_controller **out);
+/* The longest time within [from, to) that one of these controllers was stale; *out: this controller; NULL: none. */
+int64_t stale_longest_ns(const struct stale_controller *all, size_t n, int64_t from_ns,
+			 int64_t to_ns, const struct stale_controller **out);
 
 static inline bool partitions_were_observed(const struct findings *f)
 {

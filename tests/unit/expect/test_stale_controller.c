@@ -197,6 +197,32 @@ START_TEST(without_an_observer_staleness_is_unknown)
 }
 END_TEST
 
+static const struct {
+	const char *limit;
+	int64_t limit_ms;
+	bool claims_again;
+	enum verdict verdict;
+} hidden[] = {{"at_most", 500, false, VERDICT_FAIL},
+	      {"at_most", 5000, false, VERDICT_INCONCLUSIVE},
+	      {"at_most", 15000, false, VERDICT_PASS},
+	      {"at_least", 5000, false, VERDICT_INCONCLUSIVE},
+	      {"at_most", 5000, true, VERDICT_FAIL}};
+
+/* It is frozen for 1 s after the takeover. In the next 9 s, it may have resigned. */
+START_TEST(a_controller_that_a_fault_hides_is_stale_only_while_that_is_known)
+{
+	frozen();
+	fake_action(&judged_run, "lose-responses", 1, 13000, 13010);
+	if (hidden[_i].claims_again)
+		fake_claim(&judged_run, 1, 1, 6, 21900);
+	thawed(22000);
+	expect_stale(hidden[_i].limit, hidden[_i].limit_ms, FAULT);
+	verdict_expect(hidden[_i].verdict);
+	check_stale(&judged_run.findings, 12000, hidden[_i].claims_again ? 22000 : 13000,
+		    hidden[_i].claims_again);
+}
+END_TEST
+
 static Suite *stale_controller_suite(void)
 {
 	Suite *s = suite_create("expect/stale_controller");
@@ -217,6 +243,9 @@ static Suite *stale_controller_suite(void)
 	tcase_add_test(tc, a_stale_controller_that_did_not_come_fails);
 	tcase_add_test(tc, a_stale_controller_counts_within_its_phase_only);
 	tcase_add_test(tc, without_an_observer_staleness_is_unknown);
+	tcase_add_loop_test(
+		tc, a_controller_that_a_fault_hides_is_stale_only_while_that_is_known, 0,
+		(int)ARRAY_LEN(hidden));
 	return s;
 }
 
