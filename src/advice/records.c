@@ -124,6 +124,14 @@ static bool advice_shows_retries(const struct advice_search *s, const struct sub
 	       of->ledger->duplicated_unanswered > 0;
 }
 
+/* The broker takes a retry in a later epoch for a new record. A transaction is aborted instead. */
+static bool advice_suspects_new_epoch(const struct advice_search *s,
+				      const struct workload_plan *w)
+{
+	return w->idempotent && !workload_is_transactional(w) &&
+	       strcmp(s->x->kind, "duplicated") == 0;
+}
+
 void advise_on_retries(struct advice_search *s)
 {
 	if (!advice_count_is_too_high(s))
@@ -133,7 +141,11 @@ void advise_on_retries(struct advice_search *s)
 		struct next_step step;
 
 		if (!subject_is_named(s->f, &of, advice_workload(s)) ||
-		    !advice_count(s, &of) || !advice_shows_retries(s, &of))
+		    !advice_count(s, &of))
+			continue;
+		if (advice_suspects_new_epoch(s, w))
+			advise_hint(s, remedy_of(MSG_HINT_NEW_EPOCH, w->name));
+		if (!advice_shows_retries(s, &of))
 			continue;
 		step = next_step_new(ADVICE_IDEMPOTENCE, w->name, xstrdup("false"),
 				     xstrdup("true"));

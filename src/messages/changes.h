@@ -116,6 +116,8 @@
 	  "не давайте логу терять то, что {0} уже прочитал: {1}=false и не менее двух синхронных реплик") \
 	X(NEXT_SKIP_RESET, "let {0} start at the oldest record when it has no valid offset, unless a tool sets the offsets of its group", \
 	  "начинайте чтение {0} с самой старой записи, когда нет действительного смещения, если смещения его группы не задаёт другая программа") \
+	X(HINT_NEW_EPOCH, "idempotence does not prevent duplicates when {0} retries in a new producer epoch; look in `kchaos logs` for `OutOfOrderSequenceException`, which can start one", \
+	  "идемпотентность не защищает от повторов {0} в новой эпохе продюсера; найдите в `kchaos logs` ошибку `OutOfOrderSequenceException`, после которой эпоха может смениться") \
 	X(HINT_SKIP_MOVED, "look for what set the offsets of the group of {0}, such as `kafka-consumer-groups.sh --reset-offsets`", \
 	  "найдите, что изменило смещения группы {0}, например `kafka-consumer-groups.sh --reset-offsets`") \
 	X(EXPECT_SKIPPED, "{0} records skipped by consumers{1}", "записей, пропущенных консьюмерами: {0}{1}") \

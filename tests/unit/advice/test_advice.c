@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "expect/table.h"
 #include "unit.h"
+#include "verdict_kit.h"
 
 static void assert_file_has(const char *path, const char *before, const char *name,
 			    const char *after)
@@ -105,6 +106,25 @@ START_TEST(a_change_is_compared_with_what_the_run_had)
 }
 END_TEST
 
+START_TEST(duplicates_despite_idempotence_point_to_a_new_epoch)
+{
+	uint32_t seq = fake_acked(&judged_run, checkout, 0, 1000, 9000);
+	struct next_steps steps;
+
+	judged_run.run.header.plan.workloads[checkout].idempotent = _i;
+	fake_found(&judged_run, checkout, seq, 0, 0);
+	fake_found(&judged_run, checkout, seq, 0, 1);
+	fake_settled(&judged_run, "t", 0, true);
+	fake_settled(&judged_run, "t", 1, true);
+	verdict_number(fake_expect(&judged_run, "duplicated", RUN), "at_most", 0);
+	verdict_expect(VERDICT_FAIL);
+	steps = next_steps_of(&judged_run.findings, said.expect_result);
+	ck_assert_uint_eq(steps.len, 1);
+	ck_assert_int_eq(strstr(steps.at[0].text.en, "new producer epoch") != NULL, _i);
+	next_steps_release(&steps);
+}
+END_TEST
+
 static Suite *advice_suite(void)
 {
 	Suite *s = suite_create("advice/advice");
@@ -117,6 +137,8 @@ static Suite *advice_suite(void)
 			    ADVICE_KINDS);
 	tcase_add_loop_test(tc, each_term_exists_and_names_the_setting, 0, ADVICE_KINDS);
 	suite_add_tcase(s, tc);
+	tcase_add_loop_test(verdict_case(s, "judged"),
+			    duplicates_despite_idempotence_point_to_a_new_epoch, 0, 2);
 	return s;
 }
 
