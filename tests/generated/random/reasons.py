@@ -14,6 +14,7 @@ from recording import (
     REJECTED,
     Json,
     Recording,
+    Sent,
     has_no_acks,
     has_transactions,
     setting,
@@ -36,12 +37,16 @@ def only_if(condition: object, spans: Spans = ALWAYS) -> Spans:
 
 def served_at_once(service: Service, partition: int) -> Spans:
     """Records followed each other closely, and each was acknowledged as soon as it was sent."""
+
+    def is_prompt(row: Sent) -> bool:
+        return row.outcome == ACKED and row.done - row.sent <= service.late_after
+
     rows = [row for row in service.rows if row.partition == partition]
     return (
         Spans(
             (a.done, b.sent + 1 if b.sent > a.done else b.done)
             for a, b in pairwise(rows)
-            if a.outcome == b.outcome == ACKED and b.done - a.sent < ACCURACY
+            if is_prompt(a) and is_prompt(b) and b.done - a.sent < ACCURACY
         )
         .grown(0, ACCURACY // 2)
         .grown(0, -ACCURACY // 2)
