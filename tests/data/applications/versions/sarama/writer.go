@@ -1,4 +1,5 @@
-// writer NAME: an idempotent producer that may retry for a minute, and wait five for a leader.
+// writer NAME: for each partition an idempotent producer that may retry for a minute, and wait five for a leader.
+// So one of them writes to a broker that dies, while the others wait for it as a follower.
 // A record that Kafka refuses for good is sent again. An error that outlasts the retries ends the program.
 package main
 
@@ -18,9 +19,10 @@ func wasRetried(err error) bool {
 	return !errors.As(err, &code) || code == sarama.ErrNotLeaderForPartition || code == sarama.ErrNotEnoughReplicas
 }
 
-func send(producer sarama.SyncProducer, topic string, unique sarama.StringEncoder) {
+func send(producer sarama.SyncProducer, topic string, partition int32) {
+	unique := sarama.StringEncoder(rand.Text())
 	for {
-		_, _, err := producer.SendMessage(&sarama.ProducerMessage{Topic: topic, Key: unique, Value: unique})
+		_, _, err := producer.SendMessage(&sarama.ProducerMessage{Topic: topic, Partition: partition, Key: unique, Value: unique})
 		if err == nil {
 			return
 		}
@@ -32,8 +34,7 @@ func send(producer sarama.SyncProducer, topic string, unique sarama.StringEncode
 	}
 }
 
-func main() {
-	name := os.Args[1]
+func connect(name string) sarama.Client {
 	config := sarama.NewConfig()
 	config.ClientID = name
 	config.Version = sarama.V3_6_0_0
@@ -42,19 +43,45 @@ func main() {
 	config.Metadata.Retry.Max = 600
 	config.Metadata.Retry.Backoff = 500 * time.Millisecond
 	config.Producer.Idempotent = true
+	config.Producer.Partitioner = sarama.NewManualPartitioner
 	config.Producer.RequiredAcks = sarama.WaitForAll
 	config.Producer.Return.Successes = true
 	config.Producer.Retry.Max = 30
 	config.Producer.Retry.Backoff = 2 * time.Second
 
 	servers := strings.Split(os.Getenv("KCHAOS_BOOTSTRAP"), ",")
-	producer, err := sarama.NewSyncProducer(servers, config)
+	client, err := sarama.NewClient(servers, config)
 	for err != nil {
 		log.Print("connecting again: ", err)
 		time.Sleep(time.Second)
-		producer, err = sarama.NewSyncProducer(servers, config)
+		client, err = sarama.NewClient(servers, config)
 	}
-	for range time.Tick(100 * time.Millisecond) {
-		send(producer, name, sarama.StringEncoder(rand.Text()))
+	return client
+}
+
+func write(name string, partition int32) {
+	client := connect(name)
+	producer, err := sarama.NewSyncProducerFromClient(client)
+	for err != nil {
+		log.Print("asking again for a producer id: ", err)
+		time.Sleep(time.Second)
+		producer, err = sarama.NewSyncProducerFromClient(client)
 	}
+	for range time.Tick(300 * time.Millisecond) {
+		send(producer, name, partition)
+	}
+}
+
+func main() {
+	name := os.Args[1]
+	client := connect(name)
+	partitions, err := client.Partitions(name)
+	if err != nil {
+		log.Fatal("no partitions: ", err)
+	}
+	client.Close()
+	for _, partition := range partitions {
+		go write(name, partition)
+	}
+	select {}
 }
