@@ -47,4 +47,6 @@ serve(send, KafkaError)
 group = {"group_id": NAME, "auto_offset_reset": "earliest", "session_timeout_ms": 6000, "heartbeat_interval_ms": 1000}
 commits = {"enable_auto_commit": not CURED, "auto_commit_interval_ms": 300}
 consumer = insist(lambda: KafkaConsumer(NAME, **shared, **group, **commits), KafkaError)
+# A member that joins before it knows the partitions joins again, and 3.0.13 stops for good if poll() times out then.
+insist(lambda: consumer.partitions_for_topic(NAME), KafkaError)
 insist(read, KafkaError)
