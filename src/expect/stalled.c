@@ -89,11 +89,17 @@ static struct message stalled_observed(const struct evaluation *j,
 	struct message m;
 
 	if (wait->ns < WAIT_KEPT_NS)
-		return watch_steady_message(s->watch, WAIT_KEPT_NS);
+		return watch_steady_message(s->watch, wait->possible_ns);
 	m = watch_stall_message(j->f, s->watch, subject_outage_span(wait));
 	return j->x->phase < 0 && wait->is_open && subject_unended_outage(j->f, s).is_open
 		       ? watch_ending_message(s->watch, m)
 		       : m;
+}
+
+/* The whole run includes the wait for the application at its end. */
+static struct span stalled_scope(const struct evaluation *j)
+{
+	return j->x->phase < 0 ? ALL_TIME : (struct span){j->from_ns, j->to_ns};
 }
 
 /* Why the longest wait may have been longer than it is known to be; or NULL. */
@@ -106,8 +112,10 @@ static struct caveat *stalled_caveat(const struct evaluation *j, const struct su
 		return NULL;
 	if (wait->possible_ns > limit_ns + QUERY_BAR_NS)
 		return caveat_new(CODE_NOT_OBSERVED,
-				  MESSAGE(WATCH_BLIND, subject_name(j->f, s),
-					  message_duration(wait->possible_ns)));
+				  watch_unassigned_message(
+					  s->watch, stalled_scope(j),
+					  MESSAGE(WATCH_BLIND, subject_name(j->f, s),
+						  message_duration(wait->possible_ns))));
 	if (j->x->phase < 0 && unended.is_open)
 		return caveat_new(
 			CODE_NOT_OBSERVED,
@@ -124,10 +132,7 @@ static struct caveat *stalled_caveat(const struct evaluation *j, const struct su
 static void stalled_check_limit(struct evaluation *j, const struct subject *s,
 				bool at_most)
 {
-	/* The whole run includes the wait for the application at its end. */
-	struct span scope = {j->x->phase < 0 ? INT64_MIN : j->from_ns,
-			     j->x->phase < 0 ? INT64_MAX : j->to_ns};
-	struct subject_outage wait = subject_wait_within(s, scope);
+	struct subject_outage wait = subject_wait_within(s, stalled_scope(j));
 	int64_t limit_ns = evaluation_num(j, at_most ? "at_most" : "at_least");
 
 	evaluation_add(j, &(struct measured_value){
@@ -208,7 +213,9 @@ static void group_lag_check(struct evaluation *j, const struct subject *group)
 		 group_lag_seen(w, s) <= evaluation_num(j, "records"))
 		r.caveat = caveat_new(
 			CODE_NOT_OBSERVED,
-			MESSAGE(WATCH_PARTLY_SEEN, subject_name(j->f, group)));
+			watch_unassigned_message(
+				w, s,
+				MESSAGE(WATCH_PARTLY_SEEN, subject_name(j->f, group))));
 	evaluation_add(j, &r);
 }
 

@@ -325,8 +325,10 @@ const struct code_advice advice_files[] = {
 	 "The machine was busy, and kchaos did not monitor the cluster for too long. The evaluated event may have happened during the gap.",
 	 "Run on a less busy machine."},
 	{CODE_NOT_OBSERVED,
-	 "No node that responded reported this state: the nodes were isolated or down, or the recording is incomplete.",
-	 "Evaluate a phase in which at least one broker is reachable, or wait for recovery before the phase ends."},
+	 "No node that responded reported this state: the nodes were isolated or down, or the recording is incomplete. "
+	 "The lag of a group is also unknown in a partition that was not assigned to it yet.",
+	 "Evaluate a phase in which at least one broker is reachable, or wait for recovery before the phase ends. "
+	 "Let a group get its partitions before the first action."},
 	{CODE_READ_BACK,
 	 "kchaos could not read all acknowledged records at the end of the run, so some may be lost.",
 	 "The notes of the report name the reason, such as a replica that did not recover or a time limit. Give the cluster more time to recover."},

@@ -31,6 +31,7 @@
 	X(WATCH_BEHIND, "{0}; {1} {1:record|records} behind at the end", "{0}; в конце отставание — {1} {1:запись|записи|записей}") \
 	X(WATCH_LAG, "{0} was {1} {1:record|records} behind", "{0} отставала на {1} {1:запись|записи|записей}") \
 	X(WATCH_UNSEEN, "{0}; not observed for {1}", "{0}; не наблюдалось {1}") \
+	X(WATCH_UNASSIGNED, "{0}; a partition was not assigned to it for {1}", "{0}; одна из партиций не была ей назначена {1}") \
 	X(WATCH_NO_COMMITS, "{0} committed no offsets, so its progress was not observed", \
 	  "{0} не фиксировала смещений, поэтому её продвижение не наблюдалось") \
 	X(WATCH_NO_ACKNOWLEDGEMENTS, "{0}: the brokers reported no acknowledged record, so its progress was not observed", \

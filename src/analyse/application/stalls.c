@@ -363,7 +363,8 @@ struct message watch_stall_message(const struct findings *f,
 
 struct message watch_steady_message(const struct watch_finding *w, int64_t most_ns)
 {
-	struct message values[] = {watch_name(w), message_duration(most_ns),
+	struct message values[] = {watch_name(w),
+				   message_duration(ns_max(most_ns, WAIT_KEPT_NS)),
 				   MESSAGE_NONE};
 
 	return message_make(w->is_group ? MSG_WATCH_GROUP_STEADY : MSG_WATCH_TOPIC_STEADY,
@@ -374,6 +375,15 @@ struct message watch_unmeasured_message(const struct watch_finding *w)
 {
 	return w->is_share_group ? MESSAGE(WATCH_NO_ACKNOWLEDGEMENTS, watch_name(w))
 				 : MESSAGE(WATCH_NO_COMMITS, watch_name(w));
+}
+
+struct message watch_unassigned_message(const struct watch_finding *w, struct span s,
+					struct message before)
+{
+	if (!span_ns(span_within(w->unassigned, s)))
+		return before;
+	return MESSAGE(WATCH_UNASSIGNED, before,
+		       message_duration(span_ns(w->unassigned)));
 }
 
 struct message watch_ending_message(const struct watch_finding *w, struct message before)

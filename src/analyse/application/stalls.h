@@ -49,7 +49,7 @@ struct watch_finding {
 	const struct outage *longest, *unended;
 	/* The brokers could be asked about it when the observation ended. */
 	bool is_seen_at_end;
-	/* when the brokers could not be asked about it, within the measurement; by time */
+	/* when the brokers could not be asked about it, or a group had not got a partition yet, within the measurement; by time */
 	struct spans unseen;
 	/* of a topic: when the script that writes it had finished, and was not yet run again */
 	struct spans between_runs;
@@ -61,6 +61,8 @@ struct watch_finding {
 
 	/* It acknowledges records, which count as committed. */
 	bool is_share_group;
+	/* The longest time in which a partition had records, and was not yet assigned although a member had joined. */
+	struct span unassigned;
 	/* Records that were deleted from the log before it had committed them; it may have read some. */
 	int64_t overtaken;
 	/* Has it committed all records that were written until the producers were stopped? */
@@ -115,6 +117,9 @@ struct message watch_stall_message(const struct findings *f,
 struct message watch_steady_message(const struct watch_finding *w, int64_t most_ns);
 /* Why a group is not measured. */
 struct message watch_unmeasured_message(const struct watch_finding *w);
+/* Takes `before`, and says if a partition was unassigned within `s`. */
+struct message watch_unassigned_message(const struct watch_finding *w, struct span s,
+					struct message before);
 /* Takes `before`, and adds "; it came back" or the like. */
 struct message watch_ending_message(const struct watch_finding *w, struct message before);
 

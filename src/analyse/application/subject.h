@@ -115,6 +115,7 @@ struct subject_outage subject_outage_within(const struct findings *f,
 
 /* The same for a group or topic, but also if it is no longer than its usual wait between two commits. */
 struct subject_outage subject_wait_within(const struct subject *s, struct span within);
+#define ALL_TIME ((struct span){INT64_MIN, NOT_ENDED})
 /* Its longest one in the run, and the first one that has not ended. */
 struct subject_outage subject_longest_outage(const struct findings *f,
 					     const struct subject *s);

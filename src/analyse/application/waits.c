@@ -1,6 +1,7 @@
 #include "analyse/application/waits.h"
 
 #include "analyse/application/overtaken.h"
+#include "analyse/application/unassigned.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "model/plan/program.h"
@@ -21,6 +22,10 @@ struct position_wait {
 	struct span doubt;
 	/* the wait that its last commit has ended */
 	int64_t last_wait_ns;
+	/* Its lag is known: the partition was assigned, or its commit has moved. */
+	bool is_read;
+	/* the time before that in which records may have waited for a member */
+	struct span unread;
 	struct overtaken overtaken;
 };
 
@@ -32,9 +37,12 @@ struct subject_replay {
 	/* groups: as their positions */
 	struct position_wait *positions;
 	size_t n_positions;
+	/* groups: when it first had a member; NEVER: it had none */
+	int64_t joined_ns;
 	/* topics: when records came, by the ends of the spans */
 	struct span *writes;
 	size_t n_writes;
+	struct first_records first_records;
 };
 
 struct wait_replay {
@@ -73,6 +81,7 @@ static struct subject_replay *replay_subject(struct wait_replay *r, const char *
 							  .usual_ns = -1,
 							  .repeated_ns = -1,
 							  .moved_ns = NEVER},
+						.joined_ns = NEVER,
 						.unseen_since_ns = at_ns};
 	return &r->subjects[r->len - 1];
 }
@@ -191,6 +200,29 @@ static void position_commit(const struct wait_replay *r, struct subject_replay *
 	}
 }
 
+/* Before the first action, the application is starting. */
+static void position_begin_reading(const struct wait_replay *r,
+				   const struct subject_replay *s,
+				   struct position_wait *p, const struct event *ev,
+				   int32_t partition)
+{
+	const struct subject_replay *t = replay_find_subject(r, ev->topic, false);
+
+	p->is_read = true;
+	if (s->joined_ns != NEVER && ev->at_ns >= r->first_action_ns)
+		p->unread = unassigned_span(r->f, ev->topic, partition,
+					    t ? &t->first_records : NULL,
+					    (struct span){s->joined_ns, ev->at_ns});
+}
+
+static void group_add_unassigned(const struct wait_replay *r, struct watch_finding *w,
+				 struct span s)
+{
+	subject_add_unseen(r, w, s);
+	if (span_ns(s) >= WAIT_KEPT_NS && span_ns(s) > span_ns(w->unassigned))
+		w->unassigned = s;
+}
+
 static void replay_commits(struct wait_replay *r, const struct event *ev,
 			   struct span when)
 {
@@ -203,10 +235,17 @@ static void replay_commits(struct wait_replay *r, const struct event *ev,
 	for (size_t i = 0; i < ev->n_offsets; i++) {
 		const struct partition_offset *o = &ev->offsets[i];
 		size_t k = watched_position_index(g, topic, o->partition);
+		struct position_wait *p;
 
-		if (k < s->n_positions && watched_offset_is_valid(o) &&
-		    o->offset != OFFSET_ASSIGNED)
-			position_commit(r, s, &s->positions[k], when, ev->up);
+		if (k >= s->n_positions || !watched_offset_is_valid(o))
+			continue;
+		p = &s->positions[k];
+		if (g->positions[k].is_read && !p->is_read)
+			position_begin_reading(r, s, p, ev, o->partition);
+		if (o->offset == OFFSET_ASSIGNED)
+			group_add_unassigned(r, &s->found, p->unread);
+		else
+			position_commit(r, s, p, when, ev->up);
 	}
 }
 
@@ -236,8 +275,12 @@ static void text_list_add_new(struct text_list *l, const char *text, size_t len)
 	free(name);
 }
 
-static void group_add_members(struct watch_finding *w, const struct event *ev)
+static void group_add_members(struct subject_replay *s, const struct event *ev)
 {
+	struct watch_finding *w = &s->found;
+
+	if (ev->member > 0 && s->joined_ns == NEVER)
+		s->joined_ns = ev->at_ns;
 	w->is_active |= ev->member > 0;
 	w->is_share_group = ev->text && str_starts(ev->text, SHARE_STATE_PREFIX);
 	for (const char *line = ev->clients ? ev->clients : ""; *line;) {
@@ -350,8 +393,10 @@ static void topic_finish(const struct wait_replay *r, struct subject_replay *s)
 static void replay_ends(struct wait_replay *r, const struct event *ev, struct span when)
 {
 	struct subject_replay *s = replay_subject(r, ev->topic, false, ev->at_ns);
-	int64_t records = watched_topic(r->now, ev->topic)->written;
+	const struct watched_topic *t = watched_topic(r->now, ev->topic);
+	int64_t records = t->written;
 
+	first_records_add(&s->first_records, t, when.from_ns);
 	if (records > s->found.records && !ev->up) {
 		*GROW(s->writes, s->n_writes) = when;
 		s->found.moved_ns = ev->at_ns;
@@ -386,8 +431,7 @@ static void replay_watch_event(struct wait_replay *r, const struct event *ev)
 		(ev->name ? replay_commits : replay_ends)(r, ev, when);
 		replay_review_groups(r, ev, when);
 	} else if (ev->kind == EVENT_GROUP) {
-		group_add_members(&replay_subject(r, ev->name, true, ev->at_ns)->found,
-				  ev);
+		group_add_members(replay_subject(r, ev->name, true, ev->at_ns), ev);
 	} else if (ev->kind == EVENT_LOG_START && r->now) {
 		replay_log_start(r, ev);
 	} else if (ev->kind == EVENT_WATCHED) {
@@ -412,6 +456,7 @@ static void subject_finish(struct wait_replay *r, struct subject_replay *s)
 		group_finish(r, s, g);
 	free(s->positions);
 	free(s->writes);
+	free(s->first_records.at_ns);
 }
 
 void find_waits(struct findings *f)

@@ -43,16 +43,6 @@ bool watch_of_row(const struct findings *f, size_t index, struct subject *out)
 
 /* ---- groups and topics ---- */
 
-static int64_t watch_longest_wait_ns(const struct watch_finding *w)
-{
-	int64_t most_ns = WAIT_KEPT_NS;
-
-	for (size_t i = 0; i < w->n_waits; i++)
-		if (span_ns(outage_possible(&w->waits[i])) > most_ns)
-			most_ns = span_ns(outage_possible(&w->waits[i]));
-	return most_ns;
-}
-
 static struct message watch_progress(const struct findings *f, const struct subject *s)
 {
 	const struct watch_finding *w = s->watch;
@@ -67,7 +57,8 @@ static struct message watch_progress(const struct findings *f, const struct subj
 	if (!told.is_open)
 		told = subject_longest_outage(f, s);
 	if (!told.ns)
-		return watch_steady_message(w, watch_longest_wait_ns(w));
+		return watch_steady_message(w,
+					    subject_wait_within(s, ALL_TIME).possible_ns);
 	return watch_ending_message(
 		w, watch_stall_message(f, w, subject_outage_span(&told)));
 }
@@ -94,7 +85,9 @@ struct message sentence_watch(const struct findings *f, const struct subject *s)
 					   MESSAGE_NONE});
 	for (size_t i = 0; i < w->unseen.len; i++)
 		unseen_ns += span_ns(w->unseen.at[i]);
-	return unseen_ns ? MESSAGE(WATCH_UNSEEN, m, message_duration(unseen_ns)) : m;
+	if (unseen_ns)
+		m = MESSAGE(WATCH_UNSEEN, m, message_duration(unseen_ns));
+	return watch_unassigned_message(w, ALL_TIME, m);
 }
 
 static bool watch_is_troubled(const struct subject *s)

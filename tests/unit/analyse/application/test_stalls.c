@@ -300,6 +300,39 @@ START_TEST(one_forgotten_partition_is_enough)
 }
 END_TEST
 
+/* Partition 1 gets its first records, and is assigned and read. The action is at 20 s. */
+static const struct {
+	double written_s, assigned_s;
+	bool commits_first;
+	enum verdict verdict;
+} late_assignments[] = {
+	{11, 50, false, VERDICT_INCONCLUSIVE}, {11, 50, true, VERDICT_INCONCLUSIVE},
+	{11, 19, false, VERDICT_PASS},         {47, 50, false, VERDICT_PASS},
+	{50.2, 50, false, VERDICT_PASS},
+};
+
+START_TEST(the_time_until_a_partition_is_assigned_is_no_progress)
+{
+	const double at_s = late_assignments[_i].assigned_s;
+
+	offset_event(5, NULL, 1, 0, 0, false);
+	offset_event(late_assignments[_i].written_s, NULL, 1, 9, 0, false);
+	offset_event(at_s + (late_assignments[_i].commits_first ? -STEP : STEP), "worker",
+		     1, 9, STEP, false);
+	offset_event(at_s, "worker", 1, OFFSET_ASSIGNED, 0, false);
+	traffic(6, 61, true);
+	analyse();
+	ck_assert_int_eq(verdict_of("stalled", "group", "worker", 5),
+			 late_assignments[_i].verdict);
+	ck_assert_int_eq(verdict_of("stalled", "group", "worker", 45), VERDICT_PASS);
+	if (late_assignments[_i].verdict != VERDICT_PASS)
+		assert_told(
+			"worker",
+			"group worker stalled for at most 39.00 s; it has caught up; not observed for 39.00 s; "
+			"a partition was not assigned to it for 39.00 s");
+}
+END_TEST
+
 START_TEST(an_old_commit_in_a_partition_that_is_not_read_is_no_lag)
 {
 	offset_event(5, NULL, 1, 7, 0, false);
@@ -487,7 +520,7 @@ START_TEST(the_name_of_a_group_does_not_act_on_the_terminal)
 	analyse();
 	assert_told(
 		"w\x1b[8m",
-		"group w\\x1b[8m stalled for at most 1.00 s; not observed for 50.00 s");
+		"group w\\x1b[8m stalled for at most 50.00 s; not observed for 50.00 s");
 	row = timeline_row_make(&f, ROW_YOURS, 1);
 	ck_assert_str_eq(row.name, "w\\x1b[8m");
 	timeline_row_release(&row);
@@ -514,6 +547,8 @@ static Suite *stalls_suite(void)
 	tcase_add_loop_test(tc, a_group_is_idle_while_its_topic_stalls_unless_it_has_lag,
 			    0, 2);
 	tcase_add_test(tc, one_forgotten_partition_is_enough);
+	tcase_add_loop_test(tc, the_time_until_a_partition_is_assigned_is_no_progress, 0,
+			    (int)ARRAY_LEN(late_assignments));
 	tcase_add_test(tc, an_old_commit_in_a_partition_that_is_not_read_is_no_lag);
 	tcase_add_test(tc, what_was_not_observed_neither_passes_nor_fails);
 	tcase_add_test(tc, a_group_that_is_not_seen_at_the_end_has_not_drained);
