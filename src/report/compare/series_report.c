@@ -164,7 +164,7 @@ static const struct series_row *series_charted_row(const struct series_report *t
 
 static void series_tell_chart(const struct series_report *t, const struct series_row *row)
 {
-	double cell = series_row_most(t, row) / SERIES_BAR_CELLS;
+	double cell = series_row_most(t, row) / (double)SERIES_BAR_CELLS;
 	struct strbuf lines = STRBUF_INIT;
 
 	tree_add_heading(t->r.tree, 2, message_in(&row->what, t->r.lang),
