@@ -81,9 +81,10 @@ serve() {
 	within 20 connect "$1"
 }
 
+# The last `cat` waits for the client to close: soon after its command ends, socat drops what it has not sent yet.
 see_bandwidth() {
 	local kib=192 start_ms
-	serve 7000 "echo; head -c ${kib}K >/dev/null; echo; head -c ${kib}K /dev/zero" && read -rt 20 -u "$connection" || return
+	serve 7000 "echo; head -c ${kib}K >/dev/null; echo; head -c ${kib}K /dev/zero; cat" && read -rt 20 -u "$connection" || return
 	start_ms=$(now_ms)
 	head -c "${kib}K" /dev/zero >&"$connection" && read -rt 60 -u "$connection" || return
 	seen[in_kib_s]=$((kib * 1000 / ($(now_ms) - start_ms + 1)))
