@@ -48,6 +48,13 @@ static void watches_add_none(struct evaluation *j)
 						    MESSAGE_PLAIN(WATCH_NO_GROUP)));
 }
 
+static bool watch_starts_after_phase(const struct evaluation *j,
+				     const struct watch_finding *w)
+{
+	return j->x->phase >= 0 && span_ns(w->before_members) &&
+	       w->before_members.to_ns >= j->to_ns;
+}
+
 static void watches_check(struct evaluation *j, watch_check_fn *check)
 {
 	enum subject_kind kind = expectation_is_of_group(j) ? SUBJECT_GROUP
@@ -63,8 +70,14 @@ static void watches_check(struct evaluation *j, watch_check_fn *check)
 			evaluation_add_caveat(
 				j, caveat_new(CODE_NOT_OBSERVED,
 					      watch_unmeasured_message(s.watch)));
-		else if (is_of_all && watch_had_nothing_to_read(s.watch))
+		else if (is_of_all && (watch_had_nothing_to_read(s.watch) ||
+				       watch_starts_after_phase(j, s.watch)))
 			continue;
+		else if (watch_starts_after_phase(j, s.watch))
+			evaluation_add_caveat(
+				j, caveat_new(CODE_NOT_OBSERVED,
+					      MESSAGE(WATCH_NO_MEMBER_YET,
+						      subject_name(j->f, &s))));
 		else if (watch_had_nothing_to_read(s.watch))
 			evaluation_add_caveat(
 				j, caveat_new(CODE_NO_DEMAND,
@@ -134,13 +147,15 @@ static void stalled_check_limit(struct evaluation *j, const struct subject *s,
 {
 	struct subject_outage wait = subject_wait_within(s, stalled_scope(j));
 	int64_t limit_ns = evaluation_num(j, at_most ? "at_most" : "at_least");
+	struct message observed = watch_late_start_message(s->watch, stalled_scope(j),
+							   stalled_observed(j, s, &wait));
 
 	evaluation_add(j, &(struct measured_value){
 				  .value = (double)wait.ns,
 				  .bar = (double)wait.bar_ns,
 				  .limit = (double)limit_ns,
 				  .at_most = at_most,
-				  .observed = stalled_observed(j, s, &wait),
+				  .observed = observed,
 				  .caveat = stalled_caveat(j, s, &wait, limit_ns)});
 }
 
@@ -173,10 +188,12 @@ static struct caveat *drained_caveat(const struct watch_finding *w, bool is_exce
 						MESSAGE(WATCH_STOPPED_EARLY,
 							message_text(w->stopped_program)))
 				   : NULL;
-	return w->drained == WATCH_UNKNOWN
-		       ? caveat_new(CODE_NOT_OBSERVED,
-				    MESSAGE(WATCH_BLIND_AT_END, watch_name(w)))
-		       : NULL;
+	if (w->drained != WATCH_UNKNOWN)
+		return NULL;
+	return caveat_new(
+		CODE_NOT_OBSERVED,
+		watch_unassigned_message(w, ALL_TIME,
+					 MESSAGE(WATCH_BLIND_AT_END, watch_name(w))));
 }
 
 /* While the group is not observed, its commits are missing from the lag. */
@@ -207,6 +224,7 @@ static void group_lag_check(struct evaluation *j, const struct subject *group)
 						       subject_name(j->f, group),
 						       message_number((uint64_t)lag))};
 
+	r.observed = watch_late_start_message(w, s, r.observed);
 	if (is_drain)
 		r.caveat = drained_caveat(w, r.value > r.limit);
 	else if (watch_is_unseen_within(w, s) &&

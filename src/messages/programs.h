@@ -32,6 +32,8 @@
 	X(WATCH_LAG, "{0} was {1} {1:record|records} behind", "{0} отставала на {1} {1:запись|записи|записей}") \
 	X(WATCH_UNSEEN, "{0}; not observed for {1}", "{0}; не наблюдалось {1}") \
 	X(WATCH_UNASSIGNED, "{0}; a partition was not assigned to it for {1}", "{0}; одна из партиций не была ей назначена {1}") \
+	X(WATCH_LATE_START, "{0}; measured only from its first member at {1}", "{0}; измерено только с появления первого участника в {1}") \
+	X(WATCH_NO_MEMBER_YET, "{0} had no member yet", "{0}: участников ещё не было") \
 	X(WATCH_NO_COMMITS, "{0} committed no offsets, so its progress was not observed", \
 	  "{0} не фиксировала смещений, поэтому её продвижение не наблюдалось") \
 	X(WATCH_NO_ACKNOWLEDGEMENTS, "{0}: the brokers reported no acknowledged record, so its progress was not observed", \

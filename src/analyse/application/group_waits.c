@@ -20,6 +20,9 @@ struct position_wait {
 	bool is_read;
 	/* the time before that in which records may have waited for a member */
 	struct span unread;
+	/* Those records may be waiting still: it has not committed since. */
+	bool owes_unread;
+	bool is_assigned;
 	struct overtaken overtaken;
 };
 
@@ -73,6 +76,16 @@ void replay_review_groups(struct wait_replay *r, const struct event *ev, struct 
 	}
 }
 
+/* No part of this wait is certain: the group may not have wanted the records from before its assignment. */
+static void position_end_unread(const struct wait_replay *r, struct subject_replay *s,
+				struct position_wait *p, struct span end)
+{
+	if (p->owes_unread)
+		subject_add_wait(r, &s->found,
+				 (struct span){p->unread.from_ns, end.to_ns}, end, false);
+	p->owes_unread = false;
+}
+
 static void position_commit(const struct wait_replay *r, struct subject_replay *s,
 			    struct position_wait *p, struct span when, bool is_doubtful)
 {
@@ -80,6 +93,8 @@ static void position_commit(const struct wait_replay *r, struct subject_replay *
 		struct span wait = {p->is_waiting ? p->begin.to_ns : when.to_ns,
 				    when.to_ns};
 
+		if (s->found.moved_ns == NEVER)
+			s->first_moved_ns = when.to_ns;
 		s->found.moved_ns = when.to_ns;
 		subject_add_usual(r, &s->found, wait);
 		if (llabs(span_ns(wait) - p->last_wait_ns) <= WAIT_KEPT_NS &&
@@ -88,6 +103,7 @@ static void position_commit(const struct wait_replay *r, struct subject_replay *
 		p->last_wait_ns = span_ns(wait);
 	}
 	p->has_committed = true;
+	position_end_unread(r, s, p, when);
 	if (p->is_waiting && !is_doubtful) {
 		position_end_wait(r, s, p, when);
 	} else if (p->is_waiting) {
@@ -119,6 +135,15 @@ static void group_add_unassigned(const struct wait_replay *r, struct watch_findi
 		w->unassigned = s;
 }
 
+static void position_assign(const struct wait_replay *r, struct subject_replay *s,
+			    struct position_wait *p, const struct group_position *at)
+{
+	p->is_assigned = true;
+	p->owes_unread = span_ns(p->unread) >= WAIT_KEPT_NS &&
+			 (!p->has_committed || watched_position_lag(at, r->now) > 0);
+	group_add_unassigned(r, &s->found, p->unread);
+}
+
 void replay_commits(struct wait_replay *r, const struct event *ev, struct span when)
 {
 	struct subject_replay *s = replay_subject(r, ev->name, true, ev->at_ns);
@@ -138,7 +163,7 @@ void replay_commits(struct wait_replay *r, const struct event *ev, struct span w
 		if (g->positions[k].is_read && !p->is_read)
 			position_begin_reading(r, s, p, ev, o->partition);
 		if (o->offset == OFFSET_ASSIGNED)
-			group_add_unassigned(r, &s->found, p->unread);
+			position_assign(r, s, p, &g->positions[k]);
 		else
 			position_commit(r, s, p, when, ev->up);
 	}
@@ -170,12 +195,23 @@ static void text_list_add_new(struct text_list *l, const char *text, size_t len)
 	free(name);
 }
 
-void group_add_members(struct subject_replay *s, const struct event *ev)
+/* As a client does that assigns partitions to itself. A member's first commit may be seen just before the member. */
+static bool group_read_without_members(const struct subject_replay *s)
+{
+	return s->found.moved_ns != NEVER &&
+	       s->joined_ns - s->first_moved_ns > SETTLED_NS;
+}
+
+void group_add_members(const struct wait_replay *r, struct subject_replay *s,
+		       const struct event *ev)
 {
 	struct watch_finding *w = &s->found;
 
-	if (ev->member > 0 && s->joined_ns == NEVER)
+	if (ev->member > 0 && s->joined_ns == NEVER) {
 		s->joined_ns = ev->at_ns;
+		if (ev->at_ns >= r->first_action_ns && !group_read_without_members(s))
+			w->before_members = (struct span){r->f->begin_ns, ev->at_ns};
+	}
 	w->is_active |= ev->member > 0;
 	w->is_share_group = ev->text && str_starts(ev->text, SHARE_STATE_PREFIX);
 	for (const char *line = ev->clients ? ev->clients : ""; *line;) {
@@ -201,6 +237,41 @@ static int64_t group_overtaken(const struct subject_replay *s,
 	return records;
 }
 
+static bool group_subscribes_to(const struct subject_replay *s,
+				const struct watched_group *g, size_t topic)
+{
+	for (size_t i = 0; s->joined_ns != NEVER && i < s->n_positions; i++)
+		if (s->positions[i].is_assigned && g->positions[i].topic == topic)
+			return true;
+	return false;
+}
+
+/* A group that subscribes to a topic is meant to get all its partitions, also those that are added later. */
+static void group_add_never_assigned(const struct wait_replay *r,
+				     struct subject_replay *s,
+				     const struct watched_group *g, size_t topic)
+{
+	const struct watched_topic *t = &r->now->topics[topic];
+	const struct subject_replay *ends = replay_find_subject(r, t->name, false);
+
+	for (int32_t i = 0; ends && (size_t)i < t->n_partitions; i++) {
+		size_t k = watched_position_index(g, topic, i);
+
+		if (k < g->n_positions &&
+		    (g->positions[k].is_read ||
+		     g->positions[k].offset >= t->partitions[i].end))
+			continue;
+		if (!partition_got_records(r->f, t, i, &ends->first_records))
+			continue;
+		group_add_unassigned(
+			r, &s->found,
+			unassigned_span(r->f, t->name, i, &ends->first_records,
+					(struct span){s->joined_ns, r->end_ns}));
+		if (s->found.drained == WATCH_YES)
+			s->found.drained = WATCH_UNKNOWN;
+	}
+}
+
 void group_finish(struct wait_replay *r, struct subject_replay *s,
 		  const struct watched_group *g)
 {
@@ -213,8 +284,10 @@ void group_finish(struct wait_replay *r, struct subject_replay *s,
 
 		if (p->is_doubtful && !watched_position_lag(&g->positions[i], r->now))
 			position_end_wait(r, s, p, p->doubt);
-		if (p->is_waiting)
+		if (p->is_waiting) {
 			subject_add_wait(r, w, p->begin, end, true);
+			position_end_unread(r, s, p, end);
+		}
 		if (g->positions[i].is_read && !text_list_has(&w->topics, topic))
 			text_list_add(&w->topics, topic);
 		w->end_partition_lag = ns_max(
@@ -230,6 +303,9 @@ void group_finish(struct wait_replay *r, struct subject_replay *s,
 			 (w->topics.len && !watched_lag(g, r->now));
 	if (r->written && w->is_measured)
 		w->drained = w->end_lag ? WATCH_NO : WATCH_YES;
+	for (size_t i = 0; i < r->now->n_topics; i++)
+		if (group_subscribes_to(s, g, i))
+			group_add_never_assigned(r, s, g, i);
 }
 
 void group_add_unseen_topics(const struct wait_replay *r, struct watch_finding *w)

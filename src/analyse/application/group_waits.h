@@ -13,7 +13,8 @@ void replay_review_groups(struct wait_replay *r, const struct event *ev,
 			  struct span when);
 void replay_commits(struct wait_replay *r, const struct event *ev, struct span when);
 void replay_log_start(const struct wait_replay *r, const struct event *ev);
-void group_add_members(struct subject_replay *s, const struct event *ev);
+void group_add_members(const struct wait_replay *r, struct subject_replay *s,
+		       const struct event *ev);
 void group_finish(struct wait_replay *r, struct subject_replay *s,
 		  const struct watched_group *g);
 /* Without the ends of its partitions, its lag is not known. */

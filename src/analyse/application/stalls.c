@@ -321,7 +321,7 @@ struct span watch_stall_within(const struct watch_finding *w, struct span s)
 
 bool watch_had_nothing_to_read(const struct watch_finding *w)
 {
-	return w->is_group && !w->records && !w->n_waits;
+	return w->is_group && !w->records && !w->n_waits && !span_ns(w->unassigned);
 }
 
 bool findings_watch_is_partial(const struct findings *f)
@@ -384,6 +384,14 @@ struct message watch_unassigned_message(const struct watch_finding *w, struct sp
 		return before;
 	return MESSAGE(WATCH_UNASSIGNED, before,
 		       message_duration(span_ns(w->unassigned)));
+}
+
+struct message watch_late_start_message(const struct watch_finding *w, struct span s,
+					struct message before)
+{
+	if (!span_ns(span_within(w->before_members, s)))
+		return before;
+	return MESSAGE(WATCH_LATE_START, before, message_at(span_ns(w->before_members)));
 }
 
 struct message watch_ending_message(const struct watch_finding *w, struct message before)

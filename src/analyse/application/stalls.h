@@ -63,6 +63,8 @@ struct watch_finding {
 	bool is_share_group;
 	/* The longest time in which a partition had records, and was not yet assigned although a member had joined. */
 	struct span unassigned;
+	/* The measurement until its first member; empty if that came before the first action, or never. */
+	struct span before_members;
 	/* Records that were deleted from the log before it had committed them; it may have read some. */
 	int64_t overtaken;
 	/* Has it committed all records that were written until the producers were stopped? */
@@ -101,7 +103,7 @@ bool watch_is_unseen_within(const struct watch_finding *w, struct span s);
 /* The times in which a group had no lag and all its topics were stalled, or a topic had no writer; by time. The caller frees `at`. */
 struct spans watch_idle_spans(const struct findings *f, const struct watch_finding *w);
 
-/* A group that neither committed nor had lag. */
+/* A group that neither committed nor had lag, and for which no record waited in an unassigned partition. */
 bool watch_had_nothing_to_read(const struct watch_finding *w);
 
 /* Were there more groups or partitions than can be watched? */
@@ -119,6 +121,9 @@ struct message watch_steady_message(const struct watch_finding *w, int64_t most_
 struct message watch_unmeasured_message(const struct watch_finding *w);
 /* Takes `before`, and says if a partition was unassigned within `s`. */
 struct message watch_unassigned_message(const struct watch_finding *w, struct span s,
+					struct message before);
+/* Takes `before`, and says if a part of `s` lies before the group's first member. */
+struct message watch_late_start_message(const struct watch_finding *w, struct span s,
 					struct message before);
 /* Takes `before`, and adds "; it came back" or the like. */
 struct message watch_ending_message(const struct watch_finding *w, struct message before);

@@ -14,10 +14,16 @@
 struct first_records {
 	int64_t *at_ns;
 	size_t len;
+	/* when the topic was first seen; only with `len` */
+	int64_t seen_ns;
 };
 
 void first_records_add(struct first_records *first, const struct watched_topic *t,
 		       int64_t at_ns);
+
+/* Was it written to during the run? An added partition may have all its records when it is first seen. */
+bool partition_got_records(const struct findings *f, const struct watched_topic *t,
+			   int32_t partition, const struct first_records *first);
 
 /* The part of `joined`, from the group's first member to the assignment, in which the partition may have had records.
  * `first` is NULL if the topic was not seen yet. */

@@ -19,6 +19,8 @@ struct subject_replay {
 	size_t n_positions;
 	/* groups: when it first had a member; NEVER: it had none */
 	int64_t joined_ns;
+	/* groups: when a commit first moved; only if one has */
+	int64_t first_moved_ns;
 	/* topics: when records came, by the ends of the spans */
 	struct span *writes;
 	size_t n_writes;

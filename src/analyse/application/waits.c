@@ -83,7 +83,7 @@ static void replay_watch_event(struct wait_replay *r, const struct event *ev)
 		(ev->name ? replay_commits : replay_ends)(r, ev, when);
 		replay_review_groups(r, ev, when);
 	} else if (ev->kind == EVENT_GROUP) {
-		group_add_members(replay_subject(r, ev->name, true, ev->at_ns), ev);
+		group_add_members(r, replay_subject(r, ev->name, true, ev->at_ns), ev);
 	} else if (ev->kind == EVENT_LOG_START && r->now) {
 		replay_log_start(r, ev);
 	} else if (ev->kind == EVENT_WATCHED) {
@@ -106,6 +106,10 @@ static void subject_finish(struct wait_replay *r, struct subject_replay *s)
 		topic_finish(r, s);
 	else if (g)
 		group_finish(r, s, g);
+}
+
+static void subject_replay_release(struct subject_replay *s)
+{
 	free(s->positions);
 	free(s->writes);
 	free(s->first_records.at_ns);
@@ -129,6 +133,7 @@ void find_waits(struct findings *f)
 		if (r.subjects[i].found.is_group)
 			group_add_unseen_topics(&r, &r.subjects[i].found);
 		*GROW(f->watches, f->n_watches) = r.subjects[i].found;
+		subject_replay_release(&r.subjects[i]);
 	}
 	free(r.subjects);
 	watched_free(r.now);

@@ -87,7 +87,8 @@ struct message sentence_watch(const struct findings *f, const struct subject *s)
 		unseen_ns += span_ns(w->unseen.at[i]);
 	if (unseen_ns)
 		m = MESSAGE(WATCH_UNSEEN, m, message_duration(unseen_ns));
-	return watch_unassigned_message(w, ALL_TIME, m);
+	return watch_late_start_message(w, ALL_TIME,
+					watch_unassigned_message(w, ALL_TIME, m));
 }
 
 static bool watch_is_troubled(const struct subject *s)

@@ -93,7 +93,13 @@ static void row_add_moving(struct timeline_row *r, const struct findings *f,
 {
 	static const struct legend_key idle = {LOOK_IDLE, MSG_STATE_IDLE},
 				       unseen = {LOOK_UNKNOWN, MSG_STATE_NOT_OBSERVED};
+	struct span early = span_within(s, w->before_members);
 
+	if (span_ns(early)) {
+		row_add_state(r, f, (struct span){s.from_ns, early.to_ns}, idle, "",
+			      MESSAGE_NONE);
+		s.from_ns = early.to_ns;
+	}
 	for (size_t i = 0; i <= w->unseen.len && span_ns(s); i++) {
 		struct span gap = i < w->unseen.len ? w->unseen.at[i]
 						    : (struct span){s.to_ns, s.to_ns};

@@ -325,11 +325,86 @@ START_TEST(the_time_until_a_partition_is_assigned_is_no_progress)
 	ck_assert_int_eq(verdict_of("stalled", "group", "worker", 5),
 			 late_assignments[_i].verdict);
 	ck_assert_int_eq(verdict_of("stalled", "group", "worker", 45), VERDICT_PASS);
-	if (late_assignments[_i].verdict != VERDICT_PASS)
+	if (late_assignments[_i].commits_first)
 		assert_told(
 			"worker",
 			"group worker stalled for at most 39.00 s; it has caught up; not observed for 39.00 s; "
 			"a partition was not assigned to it for 39.00 s");
+}
+END_TEST
+
+/* With and without a record that comes between the assignment and the commit. */
+START_TEST(records_wait_from_before_the_assignment_until_the_first_commit)
+{
+	offset_event(5, NULL, 1, 0, 0, false);
+	offset_event(15, NULL, 1, 9, 0, false);
+	offset_event(30, "worker", 1, OFFSET_ASSIGNED, 0, false);
+	offset_event(31, NULL, 1, 9 + _i, 0, false);
+	offset_event(40, "worker", 1, 9 + _i, STEP, false);
+	traffic(6, 61, true);
+	analyse();
+	ck_assert_int_eq(verdict_of("stalled", "group", "worker", 20),
+			 VERDICT_INCONCLUSIVE);
+	ck_assert_int_eq(verdict_of("stalled", "group", "worker", 25), VERDICT_PASS);
+}
+END_TEST
+
+static void second_group_joins(double at_s)
+{
+	struct event ev = EVENT(GROUP, AT(at_s));
+
+	ev.name = xstrdup("waiter");
+	ev.member = 1;
+	put(&ev);
+	observed(at_s, "waiter", true);
+}
+
+START_TEST(a_group_that_is_assigned_after_the_last_record_had_something_to_read)
+{
+	second_group_joins(5);
+	traffic(6, 40, true);
+	offset_event(50, "waiter", 0, OFFSET_ASSIGNED, 0, false);
+	analyse();
+	ck_assert_int_eq(verdict_of("stalled", "group", "all", 20), VERDICT_INCONCLUSIVE);
+}
+END_TEST
+
+START_TEST(a_group_that_joins_late_is_said_to_be_measured_from_then)
+{
+	traffic(6, 40, true);
+	second_group_joins(40);
+	offset_event(40, "waiter", 0, OFFSET_ASSIGNED, 0, false);
+	traffic(41, 41.25, true);
+	offset_event(41.25, "waiter", 0, written, STEP, false);
+	analyse();
+	ck_assert_int_eq(verdict_of("stalled", "group", "waiter", 5), VERDICT_PASS);
+	assert_told("waiter",
+		    "group waiter stalled for at most 1.00 s; it has caught up; "
+		    "measured only from its first member at +30.00 s");
+}
+END_TEST
+
+/* Partition 1 appears at 30 s. */
+static const struct {
+	int64_t end, committed;
+	enum verdict verdict;
+} added_partitions[] = {{9, 0, VERDICT_INCONCLUSIVE},
+			{9, 4, VERDICT_INCONCLUSIVE},
+			{9, 9, VERDICT_PASS},
+			{0, 0, VERDICT_PASS}};
+
+START_TEST(records_in_a_partition_that_is_never_assigned_are_not_caught_up_with)
+{
+	offset_event(30, NULL, 1, added_partitions[_i].end, 0, false);
+	if (added_partitions[_i].committed)
+		offset_event(31, "worker", 1, added_partitions[_i].committed, STEP,
+			     false);
+	traffic(6, 61, true);
+	analyse();
+	ck_assert_int_eq(verdict_of("stalled", "group", "all", 20),
+			 added_partitions[_i].verdict);
+	ck_assert_int_eq(verdict_of("lag", "group", "all", 0),
+			 added_partitions[_i].verdict);
 }
 END_TEST
 
@@ -549,6 +624,14 @@ static Suite *stalls_suite(void)
 	tcase_add_test(tc, one_forgotten_partition_is_enough);
 	tcase_add_loop_test(tc, the_time_until_a_partition_is_assigned_is_no_progress, 0,
 			    (int)ARRAY_LEN(late_assignments));
+	tcase_add_loop_test(
+		tc, records_wait_from_before_the_assignment_until_the_first_commit, 0, 2);
+	tcase_add_test(
+		tc, a_group_that_is_assigned_after_the_last_record_had_something_to_read);
+	tcase_add_test(tc, a_group_that_joins_late_is_said_to_be_measured_from_then);
+	tcase_add_loop_test(
+		tc, records_in_a_partition_that_is_never_assigned_are_not_caught_up_with,
+		0, (int)ARRAY_LEN(added_partitions));
 	tcase_add_test(tc, an_old_commit_in_a_partition_that_is_not_read_is_no_lag);
 	tcase_add_test(tc, what_was_not_observed_neither_passes_nor_fails);
 	tcase_add_test(tc, a_group_that_is_not_seen_at_the_end_has_not_drained);
