@@ -106,10 +106,8 @@ static void row_add_moving(struct timeline_row *r, const struct findings *f,
 
 		if (gap.to_ns <= s.from_ns)
 			continue;
-		gap.from_ns = gap.from_ns < s.from_ns ? s.from_ns
-			      : gap.from_ns < s.to_ns ? gap.from_ns
-						      : s.to_ns;
-		gap.to_ns = gap.to_ns < s.to_ns ? gap.to_ns : s.to_ns;
+		gap.from_ns = ns_min(ns_max(gap.from_ns, s.from_ns), s.to_ns);
+		gap.to_ns = ns_min(gap.to_ns, s.to_ns);
 		if (w->is_measured && w->records)
 			row_add_working(r, f, w, (struct span){s.from_ns, gap.from_ns});
 		else
