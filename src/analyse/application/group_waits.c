@@ -254,7 +254,9 @@ static void group_add_never_assigned(const struct wait_replay *r,
 	const struct watched_topic *t = &r->now->topics[topic];
 	const struct subject_replay *ends = replay_find_subject(r, t->name, false);
 
-	for (int32_t i = 0; ends && (size_t)i < t->n_partitions; i++) {
+	if (!ends || !group_subscribes_to(s, g, topic))
+		return;
+	for (int32_t i = 0; (size_t)i < t->n_partitions; i++) {
 		size_t k = watched_position_index(g, topic, i);
 
 		if (k < g->n_positions &&
@@ -304,8 +306,7 @@ void group_finish(struct wait_replay *r, struct subject_replay *s,
 	if (r->written && w->is_measured)
 		w->drained = w->end_lag ? WATCH_NO : WATCH_YES;
 	for (size_t i = 0; i < r->now->n_topics; i++)
-		if (group_subscribes_to(s, g, i))
-			group_add_never_assigned(r, s, g, i);
+		group_add_never_assigned(r, s, g, i);
 }
 
 void group_add_unseen_topics(const struct wait_replay *r, struct watch_finding *w)
