@@ -172,8 +172,9 @@ struct action_row {
 	int (*detail)(struct node_job *job, struct strbuf *out, struct err *e);
 	/* For actions with a field `from` (a selector or "clients"; default: all other nodes): the nodes
 	 * to change. NULL: those selected by `node`. */
-	void (*targets)(const struct action_plan *a, const struct ids *group,
-			const struct ids *others, struct ids *out);
+	void (*targets)(const struct topology *t, const struct action_plan *a,
+			const struct ids *group, const struct ids *others,
+			struct ids *out);
 	/* Checks its values against the scenario, when the file is read. NULL: no check. */
 	int (*fits)(const struct plan *plan, const struct action_plan *a, struct err *e);
 	/* Checks it against the cluster and the nodes `may` that it may affect: when the nodes are known, before

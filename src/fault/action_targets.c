@@ -265,8 +265,8 @@ int action_exec_select_nodes(struct action_exec *exec, struct err *e)
 	if (rc == 0 && exec->row->targets)
 		rc = select_others(exec, e);
 	if (rc == 0 && exec->row->targets)
-		exec->row->targets(exec->plan, &exec->result->nodes, &exec->others,
-				   &targets);
+		exec->row->targets(exec->ctx->topology, exec->plan, &exec->result->nodes,
+				   &exec->others, &targets);
 	else if (rc == 0)
 		ids_copy(&targets, &exec->result->nodes);
 	if (rc == 0)

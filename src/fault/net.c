@@ -353,8 +353,47 @@ bool net_is_to_clients(const struct action_plan *a)
 	return action_text_is(a, "from", FROM_CLIENTS);
 }
 
-void net_targets(const struct action_plan *a, const struct ids *group,
-		 const struct ids *others, struct ids *out)
+static enum net_listener net_listener_of(const struct action_plan *a)
+{
+	enum net_listener l = NET_ANY;
+
+	if (action_sets(a, "listener"))
+		(void)net_listener_from(action_text(a, "listener"), &l);
+	return l;
+}
+
+static bool net_node_listens(const struct topology *t, int32_t id, enum net_listener l)
+{
+	const struct node *n = topology_by_id(t, id);
+
+	return n && net_port(n, l);
+}
+
+static bool net_side_listens(const struct topology *t, const struct ids *side,
+			     enum net_listener l)
+{
+	for (size_t i = 0; i < side->len; i++)
+		if (net_node_listens(t, side->id[i], l))
+			return true;
+	return false;
+}
+
+/* A link of which neither end has the listener needs no rules, as that of two brokers for `controller`. If all links are
+ * such, the nodes stay, and net_check_effect() says why the fault has no effect. */
+static void net_add_side(const struct topology *t, enum net_listener l,
+			 const struct ids *side, const struct ids *opposite,
+			 struct ids *out)
+{
+	bool takes_all = net_side_listens(t, opposite, l) ||
+			 !net_side_listens(t, side, l);
+
+	for (size_t i = 0; i < side->len; i++)
+		if (takes_all || net_node_listens(t, side->id[i], l))
+			ids_add(out, side->id[i]);
+}
+
+void net_targets(const struct topology *t, const struct action_plan *a,
+		 const struct ids *group, const struct ids *others, struct ids *out)
 {
 	bool at_sender = net_acts_at_sender(net_kind_of(a));
 	bool is_in = action_text_is(a, "direction", "in");
@@ -365,10 +404,10 @@ void net_targets(const struct action_plan *a, const struct ids *group,
 		ids_copy(out, group);
 		return;
 	}
-	for (size_t i = 0; !(at_sender ? is_in : is_out) && i < group->len; i++)
-		ids_add(out, group->id[i]);
-	for (size_t i = 0; !(at_sender ? is_out : is_in) && i < others->len; i++)
-		ids_add(out, others->id[i]);
+	if (!(at_sender ? is_in : is_out))
+		net_add_side(t, net_listener_of(a), group, others, out);
+	if (!(at_sender ? is_out : is_in))
+		net_add_side(t, net_listener_of(a), others, group, out);
 }
 
 int net_fits(UNUSED const struct plan *plan, const struct action_plan *a, struct err *e)
@@ -401,6 +440,7 @@ static void net_fault_make(const struct node_job *job, struct net_fault *w)
 
 	*w = (struct net_fault){.kind = net_kind_of(job->plan),
 				.from_clients = net_is_to_clients(job->plan),
+				.listener = net_listener_of(job->plan),
 				.ppm = action_num(job->plan, "percent"),
 				.delay_ns = action_num(job->plan, "time"),
 				.jitter_ns = action_num(job->plan, "jitter")};
@@ -409,8 +449,6 @@ static void net_fault_make(const struct node_job *job, struct net_fault *w)
 		w->in_rate = action_num(job->plan, "per_second");
 	if (strcmp(direction, "in") != 0 || has_other_side)
 		w->out_rate = action_num(job->plan, "per_second");
-	if (action_sets(job->plan, "listener"))
-		(void)net_listener_from(action_text(job->plan, "listener"), &w->listener);
 	if (!w->from_clients && (has_other_side || w->kind == NET_DROP))
 		ids_copy(&w->from,
 			 ids_has(job->group, job->node->id) ? job->others : job->group);

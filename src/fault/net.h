@@ -108,8 +108,8 @@ struct net_item *net_plan_find(struct net_plan *p, int64_t number); /* or NULL *
 
 /* What all these actions have in common: action_row.targets, .detail, .possible and .node. The fault is made from the
  * keys of the action. */
-void net_targets(const struct action_plan *a, const struct ids *group,
-		 const struct ids *others, struct ids *out);
+void net_targets(const struct topology *t, const struct action_plan *a,
+		 const struct ids *group, const struct ids *others, struct ids *out);
 int net_detail(struct node_job *job, struct strbuf *out, struct err *e);
 int net_node(struct node_job *job, struct err *e);
 #define NET_ROW                                                                     \

@@ -31,6 +31,31 @@ START_TEST(mute_is_dropped_on_the_other_side_only)
 }
 END_TEST
 
+/* Node 3 is the only controller, and no broker. */
+static void dedicate_nodes(void)
+{
+	ctx.topology->nodes[0].listens.controller = 0;
+	ctx.topology->nodes[1].listens.controller = 0;
+	ctx.topology->nodes[2].listens = (struct listens){.controller = 9093};
+}
+
+START_TEST(a_link_without_the_listener_needs_no_rules)
+{
+	dedicate_nodes();
+	check_net_acts("partition", "target=node 1;listener=controller");
+	check_net_wishes("1: drop from=2,3 listener=controller\n"
+			 "3: drop from=1 listener=controller\n");
+}
+END_TEST
+
+START_TEST(a_cut_of_only_such_links_is_no_effect)
+{
+	dedicate_nodes();
+	check_net_fails("partition", "target=node 1;from=node 2;listener=controller",
+			"such a port");
+}
+END_TEST
+
 START_TEST(clients_are_dropped_by_the_node_itself)
 {
 	check_net_acts("partition", "target=node 1;from=clients;listener=clients");
@@ -217,6 +242,8 @@ static TCase *acting_tests(void)
 	tcase_add_test(tc, a_kernel_that_cannot_reset_connections_is_refused);
 	tcase_add_test(tc, deaf_is_dropped_on_this_side_only);
 	tcase_add_test(tc, mute_is_dropped_on_the_other_side_only);
+	tcase_add_test(tc, a_link_without_the_listener_needs_no_rules);
+	tcase_add_test(tc, a_cut_of_only_such_links_is_no_effect);
 	tcase_add_test(tc, clients_are_dropped_by_the_node_itself);
 	tcase_add_test(tc, a_node_on_both_sides_is_refused);
 	tcase_add_test(tc, clients_cannot_be_made_deaf);

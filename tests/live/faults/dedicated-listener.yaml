@@ -1,0 +1,21 @@
+name: dedicated-listener
+about: A broker loses its controller, while the other brokers have no such listener.
+
+cluster:
+  compose: ../../../compose/dedicated-1c3b.yaml
+
+topics:
+  payments: {partitions: 3, replication: 3}
+
+workloads:
+  trickle: {produce: payments, rate: 20/s, acks: all}
+
+phases:
+  - name: cut off
+    do: [partition: {node: kafka1, listener: controller}]
+    until: {leaders: present}
+    settle: true
+    expect: [leaders: {topic: payments, are: elsewhere}]
+
+expect:
+  - lost: 0
