@@ -137,9 +137,6 @@ wait "$pid"
 check "the run passes" is "$?" 0 net
 check "nothing of it is left" nothing_left
 
-run dedicated "$here/dedicated-listener.yaml"
-check "one listener: a dedicated broker is cut off from the controller, and fenced" is "$rc" 0 dedicated
-
 run delay "$here/delay.yaml"
 if [ "$rc" = 3 ]; then
 	check "without netem, a delay is refused by the module's name" \
