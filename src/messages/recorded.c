@@ -78,6 +78,9 @@ static const struct recorded_row {
 	{"*, while programs of this machine waited for a CPU * % of the time", "{0}; программы на этой машине {1} % времени ждали процессора"},
 	{"responses to '*' took up to *", "ответы на запросы «{0}» занимали до {1}"},
 	{"in '*' it expected *, and observed *", "в фазе «{0}» ожидалось: {1}; наблюдалось: {2}"},
+	/* Why an action failed. */
+	{"no effect: node * (*) would be cut off from *, but none of these has an address and such a port now*",
+	 "узел {0} ({1}) не отрезан, потому что у другой стороны сейчас нет адреса с таким портом{3}"},
 	/* Why there is no chart. */
 	{"there is no gnuplot to draw with: install gnuplot-nox and fonts-dejavu-core",
 	 "нет программы gnuplot, которая его рисует (установите gnuplot-nox и fonts-dejavu-core)"},

@@ -5,7 +5,8 @@
 /* clang-format off */
 #define STORY_PHRASES(X) \
 	/* what was done */ \
-	X(DID_FAILED, "{0} {1} failed: {2}", "действие {0} {1} не удалось: {2}") \
+	X(DID_FAILED, "action '{0}' failed: {1}", "действие {0} не удалось: {1}") \
+	X(DID_FAILED_ON, "action '{0}' on {1} failed: {2}", "действие {0} над {1} не удалось: {2}") \
 	X(WAS_CONTROLLER, "the active controller", "активный контроллер") \
 	X(LED_PARTITIONS, "leader of {0} {0:partition|partitions}", "лидер {0} {0:партиции|партиций|партиций}") \
 	X(MOVE_UNNEEDED, "{0}, but its replicas were already in place", \

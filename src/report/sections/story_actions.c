@@ -283,10 +283,13 @@ static struct message story_action_failure(const struct findings *f,
 					   const char *workload)
 {
 	char *why = action_outcome_text(a);
-	struct message m = MESSAGE(DID_FAILED, message_text(a->kind),
-				   workload ? message_text(workload)
-					    : story_nodes(f, &a->nodes),
-				   message_recorded(why));
+	struct message m = workload || a->nodes.len
+				   ? MESSAGE(DID_FAILED_ON, message_text(a->kind),
+					     workload ? message_text(workload)
+						      : story_nodes(f, &a->nodes),
+					     message_recorded(why))
+				   : MESSAGE(DID_FAILED, message_text(a->kind),
+					     message_recorded(why));
 
 	free(why);
 	return m;
