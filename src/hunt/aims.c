@@ -35,7 +35,8 @@ enum hunt_role {
 
 /* Whose timeout a fault is about. */
 enum hunt_timeouts { WAITS_FOR_SESSION, WAITS_FOR_LAG, WAITS_FOR_CLIENT };
-enum hunt_need { NEEDS_NOTHING, NEEDS_PEERS, NEEDS_SECOND_COPY };
+/* NEEDS_FENCING: it prepares a power cut, and the quorum must survive it. */
+enum hunt_need { NEEDS_NOTHING, NEEDS_PEERS, NEEDS_SECOND_COPY, NEEDS_FENCING };
 
 /* Only what Kafka promises to survive: no disk is lost, and at most one node loses power at a time. */
 /* clang-format off */
@@ -57,6 +58,8 @@ static const struct hunt_fault_row {
 		0, WAITS_FOR_SESSION, NEEDS_PEERS},
 	{"cut off from controllers", "partition", ", listener: controller", ON(LEADER),
 		0, WAITS_FOR_SESSION, NEEDS_PEERS},
+	{"cut off from controllers", "partition", ", listener: controller", ON(FOLLOWERS),
+		AIM_OPENS, WAITS_FOR_SESSION, NEEDS_FENCING},
 	{"cut off from replication", "partition", ", listener: replication", ON(FOLLOWERS),
 		AIM_OPENS, WAITS_FOR_LAG, NEEDS_PEERS},
 	{"cut off from clients", "partition", ", from: clients, direction: in", ON(LEADER) | ON_COORDINATORS,
@@ -79,6 +82,8 @@ struct aim_finder {
 	/* The aim that leaves the leader of the current partition alone in the ISR, and what it waits for. */
 	int emptier;
 	enum hunt_timeouts emptied_by;
+	/* The same, but the followers replicate until they are fenced, so a power cut meets acknowledged records. -1: none. */
+	int fencer;
 };
 
 /* ---- lengths ---- */
@@ -170,9 +175,20 @@ static bool finder_has_second_copies(const struct aim_finder *x)
 
 static bool finder_meets(const struct aim_finder *x, enum hunt_need need)
 {
-	return need == NEEDS_SECOND_COPY
-		       ? finder_has_second_copies(x)
-		       : need == NEEDS_NOTHING || x->f->run->header.topology.len > 1;
+	switch (need) {
+	case NEEDS_PEERS: return x->f->run->header.topology.len > 1;
+	case NEEDS_SECOND_COPY: return finder_has_second_copies(x);
+	case NEEDS_FENCING:
+		return x->emptied_by == WAITS_FOR_SESSION && finder_has_second_copies(x);
+	case NEEDS_NOTHING: break;
+	}
+	return true;
+}
+
+static int finder_emptier_for(const struct aim_finder *x,
+			      const struct hunt_fault_row *row)
+{
+	return row->flags & AIM_LOSES_CACHE && x->fencer >= 0 ? x->fencer : x->emptier;
 }
 
 /* Takes `value`. */
@@ -227,14 +243,16 @@ static void finder_add_aim(struct aim_finder *x, enum hunt_role role,
 		.role = role,
 		.kind = *kind - 1,
 		.workloads = w ? hunted_workload_bit(x->root, w->name) : 0,
-		.after = role == HUNTED_LAST_IN_SYNC ? x->emptier : -1};
+		.after = role == HUNTED_LAST_IN_SYNC ? finder_emptier_for(x, row) : -1};
 	if (a->flags & (AIM_ENDS | AIM_SILENCES) &&
 	    (role == HUNTED_ALL || x->f->run->header.topology.len == 1))
 		a->flags |= AIM_LEAVES_NO_BROKER;
 	if (w && ON_COORDINATORS & 1U << role)
 		a->separation = finder_separation(x, target, w);
 	finder_add_lengths(x, a, row->timeouts, w);
-	if (role == HUNTED_FOLLOWERS && row->timeouts == x->emptied_by)
+	if (row->need == NEEDS_FENCING)
+		x->fencer = (int)x->out->len - 1;
+	else if (role == HUNTED_FOLLOWERS && row->timeouts == x->emptied_by)
 		x->emptier = (int)x->out->len - 1;
 }
 
@@ -275,6 +293,7 @@ static void finder_add_partition(struct aim_finder *x, const struct workload_pla
 			xasprintf("leader of %s/%d", written, partition), w);
 	if (!topic || topic->replication < 2)
 		return;
+	x->fencer = -1;
 	x->emptied_by = quorum_survives_brokers(&x->f->run->header.topology,
 						(size_t)topic->replication - 1)
 				? WAITS_FOR_SESSION

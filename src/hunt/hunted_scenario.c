@@ -10,6 +10,9 @@
 
 #define STALE_CONTROLLER "stale_controller"
 
+/* By default, Linux writes a page to the disk when it has been dirty for this time. */
+#define UNFLUSHED_MOST_NS (30 * NS_PER_S)
+
 const char hunt_default_scenario[] =
 	"name: promises\n"
 	"cluster: {compose: ../compose/combined-3.yaml}\n"
@@ -329,13 +332,22 @@ static void hunted_add_faults(struct hunted_writer *w, const struct hunt_episode
 		strbuf_addf(&w->out, "      - %s\n      - wait: 1s\n", first->separation);
 	for (const struct hunt_fault *f = e->faults; f < e->faults + e->len; f++) {
 		const struct hunt_aim *a = &w->space->aims[f->aim];
+		/* A power cut first waits for what it will lose, so that time is a part of the wait. */
+		int64_t unflushed_ns = a->flags & AIM_LOSES_CACHE
+					       ? ns_min(f->wait_ns, UNFLUSHED_MOST_NS)
+					       : 0;
 
-		if (f->wait_ns)
-			hunted_add_time(&w->out, "      - wait: ", f->wait_ns, "\n");
+		if (f->wait_ns > unflushed_ns)
+			hunted_add_time(&w->out,
+					"      - wait: ", f->wait_ns - unflushed_ns,
+					"\n");
 		left_ns -= f->wait_ns;
 		strbuf_addf(&w->out, "      - %s", a->action);
 		if (a->keys) {
 			strbuf_addf(&w->out, ": {%s", a->keys);
+			if (unflushed_ns)
+				hunted_add_time(&w->out, ", unflushed: ", unflushed_ns,
+						"");
 			hunted_add_time(&w->out, ", for: ", f->for_ns, "}");
 		}
 		strbuf_addch(&w->out, '\n');
@@ -356,16 +368,12 @@ static const char *hunted_clients_condition(const struct hunted_writer *w)
 	return "traffic: all";
 }
 
-static bool hunted_is_about_recovery(const struct hunted_writer *w)
-{
-	return strcmp(w->schedule->failure.name, FAILURE_RECOVERY) == 0;
-}
-
 /* An `until` that times out makes a run inconclusive. To fail instead, the last episode gets a fixed time. */
 static void hunted_add_episode(struct hunted_writer *w, size_t i)
 {
 	const struct hunt_episode *e = &w->schedule->episodes[i];
-	bool has_fixed_time = hunted_is_about_recovery(w) && i + 1 == w->schedule->len;
+	bool has_fixed_time = hunt_failure_is_recovery(&w->schedule->failure) &&
+			      i + 1 == w->schedule->len;
 
 	strbuf_addf(&w->out, "  - name: episode %zu\n%s", i + 1,
 		    *w->schedule->failure.name ? "" : "    optional: true\n");
@@ -406,7 +414,7 @@ char *hunted_scenario_text(const struct ynode *root, const struct hunt_space *sp
 	for (size_t i = 0; i < s->len; i++)
 		hunted_add_episode(&w, i);
 	strbuf_addstr(&w.out, "  - name: after the faults\n    for: 5s\n");
-	if (hunted_is_about_recovery(&w))
+	if (hunt_failure_is_recovery(&s->failure))
 		hunted_expect_recovery(&w);
 	if (!hunted_add_expectations(&w, false) &&
 	    (!*s->failure.name || strcmp(s->failure.name, "lost") == 0))

@@ -225,6 +225,8 @@ struct hunt_outcome hunt_outcome_of(const struct ynode *root,
 	for (size_t i = 0; i < s->len; i++) {
 		o.was_injected[i] = episode_was_injected(f, episode_phase(f, s, i));
 		o.was_left_out[i] = phase_was_left_out(f, episode_phase(f, s, i));
+		o.not_reached += unrecovered >= 0 &&
+				 !f->phases[episode_phase(f, s, i)].begun;
 	}
 	if (j) {
 		o.failure = hunt_failure_of(f, j->expect);
@@ -240,6 +242,36 @@ struct hunt_outcome hunt_outcome_of(const struct ynode *root,
 		o.result = hunt_is_decided(f, v) ? HUNT_HELD : HUNT_UNDECIDED;
 	}
 	return o;
+}
+
+/* "writer, reader"; none: each has come back. */
+static struct message hunt_absent_names(const struct findings *f)
+{
+	struct message names = MESSAGE_NONE;
+
+	for (struct subject s = {0}; subject_next(f, &s);)
+		if (subject_unended_outage(f, &s).is_open)
+			message_append(&names, ", ", subject_name(f, &s));
+	return names;
+}
+
+struct message hunt_failure_sentence(const struct hunt_space *space,
+				     const struct findings *f, const struct verdicts *v,
+				     const struct hunt_failure *failure)
+{
+	const struct expect_result *j = hunt_failed_result(f, v, failure);
+	struct message absent, m;
+
+	if (j && !hunt_failure_is_recovery(failure))
+		return failure_sentence(f, j);
+	absent = hunt_absent_names(f);
+	m = message_textf("%s did not recover within %g s after all faults were reverted",
+			  absent.en ? absent.en : "the cluster or a client",
+			  ns_to_s(space->recovery_ns));
+	if (j && !absent.en)
+		message_append(&m, ": ", failure_sentence(f, j));
+	message_release(&absent);
+	return m;
 }
 
 void hunt_list_warnings(const struct findings *f, size_t run, struct text_list *out)

@@ -23,6 +23,11 @@ const struct expect_result *hunt_failed_result(const struct findings *f,
 					       const struct verdicts *v,
 					       const struct hunt_failure *wanted);
 
+/* What has failed in a run whose outcome is this failure. Caller releases. */
+struct message hunt_failure_sentence(const struct hunt_space *space,
+				     const struct findings *f, const struct verdicts *v,
+				     const struct hunt_failure *failure);
+
 /* Adds a line for each damage that fails nothing, such as duplicates with at-least-once delivery. */
 void hunt_list_warnings(const struct findings *f, size_t run, struct text_list *out);
 /* Adds why episodes were left out, unless the list has that reason. */

@@ -14,6 +14,11 @@ void hunt_space_release(struct hunt_space *space)
 	space->len = 0;
 }
 
+bool hunt_failure_is_recovery(const struct hunt_failure *failure)
+{
+	return strcmp(failure->name, FAILURE_RECOVERY) == 0;
+}
+
 int64_t episode_length_ns(const struct hunt_episode *e)
 {
 	int64_t at_ns = 0, end_ns = 0;
@@ -43,8 +48,7 @@ int64_t episode_cost_ns(const struct hunt_space *space, const struct hunt_episod
 
 int64_t schedule_cost_ns(const struct hunt_space *space, const struct hunt_schedule *s)
 {
-	int64_t ns = strcmp(s->failure.name, FAILURE_RECOVERY) == 0 ? space->recovery_ns
-								    : 0;
+	int64_t ns = hunt_failure_is_recovery(&s->failure) ? space->recovery_ns : 0;
 
 	for (size_t i = 0; i < s->len; i++)
 		ns += episode_cost_ns(space, &s->episodes[i]);

@@ -87,6 +87,7 @@ struct hunt_failure {
 };
 /* Nodes or clients did not come back. */
 #define FAILURE_RECOVERY "recovery"
+bool hunt_failure_is_recovery(const struct hunt_failure *failure);
 
 struct hunt_schedule {
 	struct hunt_episode episodes[EPISODES_MAX];
@@ -127,6 +128,8 @@ struct hunt_outcome {
 	bool was_injected[EPISODES_MAX];
 	/* It did not begin, because one of its faults is not possible here. */
 	bool was_left_out[EPISODES_MAX];
+	/* The last episodes: the run ended before them, because a recovery had timed out. */
+	size_t not_reached;
 };
 
 struct hunt_ops {

@@ -234,7 +234,7 @@ void hunt_search(struct hunt_search *out, const struct hunt_space *space,
 		if (!out->schedule.len)
 			break;
 		out->outcome = ops->run(ops->arg, &out->schedule, "searching");
-		for (size_t i = 0; i < out->schedule.len; i++) {
+		for (size_t i = 0; i + o->not_reached < out->schedule.len; i++) {
 			const struct hunt_episode *e = &out->schedule.episodes[i];
 
 			source_learn(source, e, o->was_injected[i], o->was_left_out[i]);

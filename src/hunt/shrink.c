@@ -62,7 +62,8 @@ static bool shrinker_try(struct shrinker *k, const struct hunt_schedule *s, size
 		if (o.result != HUNT_FAILED)
 			continue;
 		*GROW(k->larger, k->n_larger) = k->best;
-		k->best = (struct hunt_example){.schedule = *s, .outcome = o};
+		k->best = (struct hunt_example){
+			.schedule = *s, .outcome = o, .last_run = o.run};
 		k->tries = i ? 2 : k->tries;
 		return true;
 	}
@@ -78,9 +79,10 @@ static void schedule_drop_episodes(struct hunt_schedule *s, size_t from, size_t 
 	s->len -= to - from;
 }
 
-/* The further runs have no optional phases, and would end with an error. */
-static void example_drop_left_out(struct hunt_example *x)
+/* They cannot be the cause. The further runs have no optional phases, and would end with an error at one that was left out. */
+static void example_drop_unused(struct hunt_example *x)
 {
+	x->schedule.len -= x->outcome.not_reached;
 	for (size_t i = x->schedule.len; i--;)
 		if (x->outcome.was_left_out[i]) {
 			schedule_drop_episodes(&x->schedule, i, i + 1);
@@ -245,6 +247,7 @@ static void shrinker_repeat(struct shrinker *k, struct hunt_example *x)
 						     "repeating the result");
 
 		x->repeats += !k->is_stopped;
+		x->last_run = o.run ? o.run : x->last_run;
 		x->undecided += o.result == HUNT_UNDECIDED;
 		x->failures += o.result == HUNT_FAILED;
 		if (o.result == HUNT_FAILED)
@@ -314,7 +317,7 @@ void hunt_shrink(struct hunt_example *x, const struct hunt_space *space,
 		.space = space, .ops = ops, .until_ns = until_ns, .best = *x, .tries = 1};
 
 	k.best.schedule.failure = x->outcome.failure;
-	example_drop_left_out(&k.best);
+	example_drop_unused(&k.best);
 	shrink_to_suspect(&k);
 	shrink_episodes(&k);
 	for (size_t i = 0; i < k.best.schedule.len; i++)
@@ -324,7 +327,10 @@ void hunt_shrink(struct hunt_example *x, const struct hunt_space *space,
 		for (size_t n = 0; n < k.best.schedule.episodes[i].len; n++)
 			shrink_length(&k, i, n);
 	shrinker_settle(&k);
-	*x = k.best;
+	if (k.best.last_run)
+		*x = k.best;
+	else /* Only the run of the search has a file, with all its episodes. */
+		x->last_run = x->outcome.run;
 	x->is_unfinished = k.lacked_time;
 	free(k.larger);
 }

@@ -14,6 +14,8 @@ struct hunt_example {
 	struct hunt_schedule schedule;
 	/* the last run of it that has failed */
 	struct hunt_outcome outcome;
+	/* the last run of exactly this schedule, failed or not */
+	size_t last_run;
 	/* Of runs after it was chosen. The run by which it was chosen had to fail, so it does not count. */
 	size_t repeats, failures, undecided;
 	/* Not every smaller schedule was tried. */

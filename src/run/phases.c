@@ -220,8 +220,10 @@ static void phase_note_timeout(struct running_scenario *r, const struct phase_pl
 		    "phase '%s': the condition was not met within %g s: %s", ph->name,
 		    ns_to_s(ph->until.timeout_ns), seen);
 	running_note_timeout(r);
-	if (until_is_assumed(&ph->until))
+	if (until_is_assumed(&ph->until)) {
 		deviation_note(&r->deviation, "wait");
+		r->has_timed_out = true;
+	}
 }
 
 static int phase_wait_condition(struct running_scenario *r, const struct phase_plan *ph,
@@ -427,6 +429,11 @@ int running_check_actions(struct running_scenario *r, struct err *e)
 	return 0;
 }
 
+static bool running_ends_early(const struct running_scenario *r)
+{
+	return r->is_overloaded || (r->has_timed_out && r->opts->ends_at_timeout);
+}
+
 int running_phases(struct running_scenario *r, struct err *e)
 {
 	int n = r->opts->rehearses ? plan_start_phase(r->plan) + 1
@@ -442,7 +449,7 @@ int running_phases(struct running_scenario *r, struct err *e)
 				  .change_clients = phase_change_clients};
 	timed_begin(&r->timed);
 	r->has_timed = true;
-	for (int i = 0; rc == 0 && !r->is_overloaded && i < n; i++) {
+	for (int i = 0; rc == 0 && !running_ends_early(r) && i < n; i++) {
 		rc = running_raise_later_topics(r, i, e);
 		if (rc == 0 && phase_leave_out(r, i))
 			continue;

@@ -58,6 +58,8 @@ struct run_opts {
 	const char *dir; /* run directory, to be created */
 	bool keep;       /* leave the cluster running */
 	bool rehearses;  /* end with the phase that waits for `clients: started` */
+	/* No phase begins after an `until` has timed out that later ones assume. The records are still verified. */
+	bool ends_at_timeout;
 	struct watchdog *watchdog; /* cleans up if kchaos is killed; NULL: no watchdog */
 	struct run_watch watch;
 	/* With --step: the line that asks the user to go on, and whether they have; `is_new` at the first call of a wait. Else NULL. */

@@ -97,6 +97,7 @@ struct running_scenario {
 	bool was_started;        /* the cluster was started and has to be removed */
 	bool was_adopted; /* the cluster is adopted: its original state is in the journal */
 	bool is_overloaded; /* overload.c: the run ends before the first action */
+	bool has_timed_out; /* phases.c: an `until` that later phases assume */
 	/* model/plan/survival.h: the run ends when the cluster is described */
 	bool is_too_small;
 	/* overload.c: at the start of a phase */

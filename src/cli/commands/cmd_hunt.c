@@ -55,12 +55,13 @@ static int hunt_rehearse(struct hunt_runs *h, struct err *e)
 	return code;
 }
 
-/* The run's own copy of its scenario has no secrets. */
+/* A run's own copy of its scenario has no secrets. `run`: the one that has failed. */
 static int hunt_save_example(const struct hunt_runs *h, const struct hunt_example *x,
 			     const struct loaded_run *run, struct err *e)
 {
 	const char *options = run->run.header.plan.options;
-	char *copy = path_join(run->dir, "scenario.yaml"), *rate = hunt_example_rate(x);
+	char *dir = hunt_run_dir(h, x->last_run), *copy = path_join(dir, "scenario.yaml");
+	char *rate = hunt_example_rate(x);
 	struct strbuf text = STRBUF_INIT, scenario = STRBUF_INIT;
 	int rc = file_read(copy, SIZE_MAX / 2, &scenario, e);
 
@@ -78,6 +79,7 @@ static int hunt_save_example(const struct hunt_runs *h, const struct hunt_exampl
 	strbuf_release(&text);
 	free(rate);
 	free(copy);
+	free(dir);
 	return rc;
 }
 

@@ -58,6 +58,7 @@ static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attem
 	struct run_opts opts = {.dir = dir,
 				.keep = cli->count[OPTION_KEEP] > 0,
 				.rehearses = cli->count[OPTION_REHEARSE] > 0,
+				.ends_at_timeout = cli->ends_at_timeout,
 				.watchdog = a->watchdog,
 				.credentials = external_credentials_place(cli, &o->plan),
 				.repeats = a->repeats,

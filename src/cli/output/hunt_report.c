@@ -3,7 +3,6 @@
 #include "analyse/history/examples.h"
 #include "base/mem.h"
 #include "base/shell_word.h"
-#include "expect/headline.h"
 #include "hunt/hunted_scenario.h"
 #include "hunt/outcome.h"
 #include "report/sections/history_section.h"
@@ -174,8 +173,8 @@ void hunt_report_example(struct tree *out, const struct hunt_space *space,
 {
 	const struct expect_result *j = hunt_failed_result(&run->f, &run->v,
 							   &x->outcome.failure);
-	struct message what = j ? failure_sentence(&run->f, j)
-				: message_copy(&run->v.sentence);
+	struct message what = hunt_failure_sentence(space, &run->f, &run->v,
+						    &x->outcome.failure);
 	const char *options = run->run.header.plan.options;
 	size_t faults = schedule_count_faults(&x->schedule);
 	struct strbuf text = STRBUF_INIT;

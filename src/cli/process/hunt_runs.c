@@ -14,7 +14,7 @@
 
 /* ---- one run ---- */
 
-static char *hunt_run_dir(const struct hunt_runs *h, size_t run)
+char *hunt_run_dir(const struct hunt_runs *h, size_t run)
 {
 	return xasprintf("%s/%zu", h->dir, run);
 }
@@ -54,6 +54,19 @@ static void hunt_note_obstacles(struct hunt_runs *h, const struct findings *f)
 		(void)fprintf(stderr, "  left out: %s\n", h->obstacles.items[i]);
 }
 
+static void hunt_print_outcome(const struct hunt_runs *h, const struct loaded_run *run,
+			       const struct hunt_outcome *o)
+{
+	struct message what = hunt_failure_is_recovery(&o->failure)
+				      ? hunt_failure_sentence(&h->space, &run->f, &run->v,
+							      &o->failure)
+				      : message_copy(&run->v.sentence);
+
+	(void)fprintf(stderr, "  %s: %s\n",
+		      o->result == HUNT_FAILED ? "failed" : "undecided", what.en);
+	message_release(&what);
+}
+
 static struct hunt_outcome hunt_judge_run(struct hunt_runs *h,
 					  const struct hunt_schedule *s)
 {
@@ -72,9 +85,7 @@ static struct hunt_outcome hunt_judge_run(struct hunt_runs *h,
 	if (o.result == HUNT_HELD)
 		hunt_list_warnings(&run.f, o.run, &h->warnings);
 	if (!h->runner.is_quiet && o.result != HUNT_HELD && s->len)
-		(void)fprintf(stderr, "  %s: %s\n",
-			      o.result == HUNT_FAILED ? "failed" : "undecided",
-			      run.v.sentence.en);
+		hunt_print_outcome(h, &run, &o);
 	loaded_run_close(&run);
 	return o;
 }
@@ -99,6 +110,8 @@ static struct hunt_outcome hunt_run(void *arg, const struct hunt_schedule *s,
 	struct err e = {0};
 
 	h->cli.scenario_text = text;
+	/* Each further episode would wait for the same recovery. Shrinking runs its scenarios as `kchaos run` will. */
+	h->cli.ends_at_timeout = s->len && !*s->failure.name;
 	if (hunt_is_valid(h, s)) {
 		series_announce(
 			&h->runner, "%s, %zu fault%s, after %lld min", purpose, faults,

@@ -40,7 +40,8 @@ void hunt_runs_close(struct hunt_runs *h);
 /* Sets `file` to a name that is not in use. */
 void hunt_runs_name_file(struct hunt_runs *h);
 
-/* `run` is that of a hunt_outcome. */
+/* `run` is that of a hunt_outcome. Caller frees. */
+char *hunt_run_dir(const struct hunt_runs *h, size_t run);
 int hunt_runs_load(const struct hunt_runs *h, size_t run, struct loaded_run *out,
 		   struct err *e);
 

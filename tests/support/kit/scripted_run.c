@@ -374,7 +374,8 @@ struct scripted_result scripted_run(const struct script *s)
 	struct plan plan = {0};
 	struct running_scenario r = {
 		.plan = &plan,
-		.opts = &(struct run_opts){.dir = dir},
+		.opts = &(struct run_opts){.dir = dir,
+					   .ends_at_timeout = s->ends_at_timeout},
 		.phase = NO_PHASE,
 		.clock = {.fake_now_ns = &w.now_ns, .fake_sleep = pass_time}};
 

@@ -19,6 +19,7 @@ struct script {
 	bool is_quiet;
 	/* no controller answers once the phases have begun */
 	bool hides_controllers;
+	bool ends_at_timeout; /* as in struct run_opts */
 	/* The answer with this number, from 1, comes so much later. From 1 s on, its query times out. */
 	int disturbed;
 	int64_t delay_ns;

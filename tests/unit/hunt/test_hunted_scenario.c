@@ -100,6 +100,7 @@ static const char *const kept[] = {"acks1-loss",
 				   "live-transactions-coordinator",
 				   "group-outage",
 				   "live-causes-first-group",
+				   "hunt-reader-stays-away",
 				   "guide-deploy-fixed"};
 
 START_TEST(each_schedule_of_an_hour_is_valid)
@@ -129,6 +130,31 @@ START_TEST(lengths_lie_around_the_timeouts_and_the_isr_is_emptied_with_a_quorum)
 			 _i ? "paused" : "cut off from replication");
 	/* Only the second topic may have a single copy of a record. */
 	ck_assert((aim_named(a->target, "power cut") == space.len) == _i);
+}
+END_TEST
+
+/* The second cluster has a dedicated controller, so its followers can be fenced. */
+START_TEST(a_power_cut_ends_the_leader_while_it_is_alone)
+{
+	struct hunt_schedule s = {.len = 1, .episodes = {{.len = 2}}};
+	struct hunt_fault *f = s.episodes->faults;
+	char *text;
+
+	open_hunted(_i ? "hunt-reader-stays-away" : "acks1-loss", NULL);
+	f[1].aim = aim_named(_i ? "leader of orders/0, alone in sync"
+				: "leader of payments/0, alone in sync",
+			     "power cut");
+	f[0].aim = (size_t)space.aims[f[1].aim].after;
+	f[0].for_ns = f[1].for_ns = 50 * NS_PER_S;
+	f[1].wait_ns = (_i ? 13 : 48) * NS_PER_S;
+	ck_assert_str_eq(space.aims[f->aim].what,
+			 _i ? "cut off from controllers" : "cut off from replication");
+	text = valid_text(&s);
+	ck_assert_ptr_nonnull(strstr(
+		text,
+		_i ? "for: 50s}\n      - power-cut: {node: leader of orders/0, unflushed: 13s,"
+		   : "- wait: 18s\n      - power-cut: {node: leader of payments/0, unflushed: 30s,"));
+	free(text);
 }
 END_TEST
 
@@ -207,6 +233,7 @@ static Suite *hunted_scenario_suite(void)
 	tcase_add_loop_test(
 		tc, only_expectations_about_safety_stay_and_then_only_the_failed_one, 0,
 		2);
+	tcase_add_loop_test(tc, a_power_cut_ends_the_leader_while_it_is_alone, 0, 2);
 	tcase_add_test(tc, the_default_scenario_is_valid);
 	tcase_add_loop_test(tc, a_coordinator_is_hit_alone_and_what_was_prepared_stays, 0,
 			    2);

@@ -273,6 +273,23 @@ START_TEST(a_failure_that_does_not_repeat_is_kept)
 	ck_assert_int_eq(example.outcome.result, HUNT_FAILED);
 	ck_assert_uint_gt(example.repeats, 0);
 	ck_assert_uint_eq(example.failures, 0);
+	ck_assert_uint_eq(example.last_run, cluster.runs);
+}
+END_TEST
+
+/* Without the time for a run, the file is that of the search, so the example must have all its episodes. */
+START_TEST(episodes_that_the_search_did_not_reach_are_not_run)
+{
+	script(bug_of_one_fault, 0, 0);
+	example = (struct hunt_example){
+		.schedule.len = 3,
+		.outcome = {.result = HUNT_FAILED, .run = 99, .not_reached = 2}};
+	for (size_t i = 0; i < example.schedule.len; i++)
+		example.schedule.episodes[i] = (struct hunt_episode){{{0, 0, S(2)}}, 1};
+	example.outcome.involved = WRITER;
+	hunt_shrink(&example, &space, &ops, _i ? MINUTES(15) : 0);
+	ck_assert_uint_eq(example.schedule.len, _i ? 1 : 3);
+	ck_assert((example.last_run == 99) == !_i);
 }
 END_TEST
 
@@ -351,6 +368,7 @@ static Suite *module_scripted_cluster_suite(void)
 	tcase_add_test(tc, a_flaky_failure_is_mostly_shrunk_and_never_lost);
 	tcase_add_test(tc, a_shorter_fault_that_fails_rarely_gives_way_to_the_longer_one);
 	tcase_add_test(tc, a_failure_that_does_not_repeat_is_kept);
+	tcase_add_loop_test(tc, episodes_that_the_search_did_not_reach_are_not_run, 0, 2);
 	tcase_add_test(tc, after_a_stop_no_run_begins_and_the_best_so_far_stays);
 	tcase_add_test(tc, a_long_fault_is_shortened_and_keeps_a_margin);
 	tcase_add_test(tc, a_fault_that_hit_a_role_by_chance_is_aimed_at_it);

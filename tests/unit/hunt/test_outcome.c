@@ -59,6 +59,10 @@ START_TEST(a_recovery_that_times_out_fails_unless_the_machine_was_overloaded)
 	run.f.phases[PHASE_OF_THIRD].ended_by = PHASE_END_TIMEOUT;
 	ck_assert_int_eq(outcome().result, HUNT_FAILED);
 	ck_assert_int_eq(outcome().episode, 2);
+	ck_assert_uint_eq(outcome().not_reached, 0);
+	for (size_t i = PHASE_OF_THIRD + 1; i < run.run.header.plan.n_phases; i++)
+		run.f.phases[i].begun = run.f.phases[i].ended = false;
+	ck_assert_uint_eq(outcome().not_reached, EPISODES - 3);
 	run.f.overloaded = "busy";
 	ck_assert_int_eq(outcome().result, HUNT_UNDECIDED);
 }
@@ -135,6 +139,24 @@ START_TEST(damage_that_the_scenario_allows_is_a_warning)
 }
 END_TEST
 
+/* An action failed, which decides the verdict of that run. Later, the reader got no record until the end. */
+START_TEST(a_failed_recovery_names_who_stayed_away)
+{
+	static const struct hunt_space space = {.recovery_ns = 90 * NS_PER_S};
+	struct hunt_failure failure = hunt_failure_named(FAILURE_RECOVERY, NULL);
+	struct loaded_run stuck;
+	struct message m;
+
+	kept_open(&stuck, "hunt-reader-stays-away");
+	m = hunt_failure_sentence(&space, &stuck.f, &stuck.v, &failure);
+	ck_assert_str_eq(
+		m.en,
+		"reader did not recover within 90 s after all faults were reverted");
+	message_release(&m);
+	loaded_run_close(&stuck);
+}
+END_TEST
+
 static Suite *outcome_suite(void)
 {
 	Suite *s = suite_create("hunt/outcome");
@@ -145,6 +167,7 @@ static Suite *outcome_suite(void)
 	tcase_add_test(tc, the_damage_names_its_episode_and_workload);
 	tcase_add_test(tc,
 		       a_recovery_that_times_out_fails_unless_the_machine_was_overloaded);
+	tcase_add_test(tc, a_failed_recovery_names_who_stayed_away);
 	tcase_add_test(tc, damage_that_the_scenario_allows_is_a_warning);
 	tcase_add_test(tc, an_episode_that_was_left_out_does_not_spoil_the_others);
 	tcase_add_loop_test(tc, a_fault_that_found_no_node_spoils_only_its_episode, 0, 2);

@@ -150,6 +150,19 @@ START_TEST(a_mistake_of_the_scenario_is_not_repeated)
 }
 END_TEST
 
+START_TEST(a_run_of_a_search_ends_at_its_first_timeout)
+{
+	struct scripted_result r = scripted_run(&(struct script){
+		.text = STEADY
+		"- {name: a, do: [stop: kafka1], until: {isr: full, timeout: 5s}}\n"
+		"- {name: b, do: [start: kafka1], for: 1s}\n",
+		.ends_at_timeout = _i});
+
+	ck_assert_str_eq(r.actions, _i ? "stop 1; " : "stop 1; start 1; ");
+	ck_assert_int_eq(r.overall, 'i');
+}
+END_TEST
+
 static void check_disturbed(const char *about, const struct script *s,
 			    const struct scripted_result *calm)
 {
@@ -197,6 +210,7 @@ static Suite *run_phases_suite(void)
 	tcase_add_loop_test(tc, a_rolling_restart_has_one_node_out_at_a_time, 0, 2);
 	tcase_add_test(tc, silent_controllers_are_unknown_and_no_node_is_guessed);
 	tcase_add_test(tc, a_mistake_of_the_scenario_is_not_repeated);
+	tcase_add_loop_test(tc, a_run_of_a_search_ends_at_its_first_timeout, 0, 2);
 	tcase_add_loop_test(tc, no_single_answer_changes_a_verdict_or_a_node, 0,
 			    (int)ARRAY_LEN(cases));
 	suite_add_tcase(s, tc);

@@ -1,0 +1,9 @@
+name: stuck
+cluster: {compose: ../../../../compose/combined-1.yaml}
+topics:
+  orders: {partitions: 1, replication: 1}
+workloads:
+  writer: {produce: orders, rate: 20/s, acks: all}
+  reader: {consume: orders, config: {reconnect.backoff.ms: 900000, reconnect.backoff.max.ms: 900000, metadata.recovery.strategy: none}}
+phases: [{name: steady, for: 3s}]
+expect: [lost: 0]
