@@ -160,15 +160,10 @@ static int64_t hunt_damage_ns(const struct findings *f, const struct hunt_schedu
 	return phase >= 0 ? f->phases[phase].begin_ns : NEVER;
 }
 
-/* The damaged workload, or else the first one, and the producers of what it reads. */
-static uint64_t hunt_involved(const struct ynode *root, const struct findings *f,
-			      const struct expect_plan *x)
+/* The workload, or with NULL the first one, and the producers of what it reads. */
+static uint64_t hunt_involved_with(const struct ynode *root, const struct plan *p,
+				   const struct workload_plan *w)
 {
-	const struct plan *p = &f->run->header.plan;
-	const struct damaged_records *d = hunt_first_damage(f, x);
-	const struct workload_plan *w =
-		d ? &p->workloads[d->workload]
-		  : plan_workload(p, params_text(&x->params, "workload", ""));
 	const char *reads;
 	uint64_t bits;
 
@@ -183,6 +178,26 @@ static uint64_t hunt_involved(const struct ynode *root, const struct findings *f
 		    strcmp(p->workloads[i].topic, reads) == 0)
 			bits |= hunted_workload_bit(root, p->workloads[i].name);
 	return bits;
+}
+
+/* NULL: the expectation names none. */
+static const struct workload_plan *hunt_damaged_workload(const struct findings *f,
+							 const struct expect_plan *x)
+{
+	const struct plan *p = &f->run->header.plan;
+	const struct damaged_records *d = hunt_first_damage(f, x);
+
+	return d ? &p->workloads[d->workload]
+		 : plan_workload(p, params_text(&x->params, "workload", ""));
+}
+
+/* NULL: each has come back. */
+static const struct workload_plan *hunt_absent_workload(const struct findings *f)
+{
+	for (struct subject s = {0}; subject_next(f, &s);)
+		if (s.kind == SUBJECT_WORKLOAD && subject_unended_outage(f, &s).is_open)
+			return &f->run->header.plan.workloads[s.workload];
+	return NULL;
 }
 
 /* An expectation hides no failure if it has no subject, as `aborted_visible` without an abort, or its episode does not count. */
@@ -219,6 +234,7 @@ struct hunt_outcome hunt_outcome_of(const struct ynode *root,
 				    const struct findings *f, const struct verdicts *v)
 {
 	const struct expect_result *j = hunt_failed_result(f, v, &s->failure);
+	const struct plan *p = &f->run->header.plan;
 	struct hunt_outcome o = {.result = HUNT_FAILED};
 	int unrecovered = hunt_unrecovered_phase(f, s);
 
@@ -231,13 +247,15 @@ struct hunt_outcome hunt_outcome_of(const struct ynode *root,
 	if (j) {
 		o.failure = hunt_failure_of(f, j->expect);
 		o.episode = episode_at(f, s, hunt_damage_ns(f, s, j->expect));
-		o.involved = hunt_involved(root, f, j->expect);
+		o.involved = hunt_involved_with(root, p,
+						hunt_damaged_workload(f, j->expect));
 	} else if (unrecovered >= 0 && !*s->failure.name &&
-		   until_is_assumed(&f->run->header.plan.phases[unrecovered].until)) {
+		   until_is_assumed(&p->phases[unrecovered].until)) {
 		o.result = hunt_blames_cluster(f, unrecovered) ? HUNT_FAILED
 							       : HUNT_UNDECIDED;
 		o.failure = hunt_failure_named(FAILURE_RECOVERY, NULL);
 		o.episode = episode_at(f, s, f->phases[unrecovered].begin_ns);
+		o.involved = hunt_involved_with(root, p, hunt_absent_workload(f));
 	} else {
 		o.result = hunt_is_decided(f, v) ? HUNT_HELD : HUNT_UNDECIDED;
 	}

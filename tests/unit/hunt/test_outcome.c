@@ -143,12 +143,18 @@ END_TEST
 START_TEST(a_failed_recovery_names_who_stayed_away)
 {
 	static const struct hunt_space space = {.recovery_ns = 90 * NS_PER_S};
-	struct hunt_failure failure = hunt_failure_named(FAILURE_RECOVERY, NULL);
 	struct loaded_run stuck;
+	struct hunt_outcome o;
 	struct message m;
 
 	kept_open(&stuck, "hunt-reader-stays-away");
-	m = hunt_failure_sentence(&space, &stuck.f, &stuck.v, &failure);
+	/* Both scenarios have a writer and a reader. */
+	o = hunt_outcome_of(doc.root, &(struct hunt_schedule){.len = 4}, &stuck.f,
+			    &stuck.v);
+	ck_assert_int_eq(o.episode, 1);
+	ck_assert_uint_eq(o.involved, hunted_workload_bit(doc.root, "writer") |
+					      hunted_workload_bit(doc.root, "reader"));
+	m = hunt_failure_sentence(&space, &stuck.f, &stuck.v, &o.failure);
 	ck_assert_str_eq(
 		m.en,
 		"reader did not recover within 90 s after all faults were reverted");
