@@ -13,8 +13,7 @@ workloads:
 phases:
   - name: cut off
     do: [partition: {node: kafka1, listener: controller}]
-    until: {leaders: present}
-    settle: true
+    for: 18s  # twice the broker's session
     expect: [leaders: {topic: payments, are: elsewhere}]
 
 expect:
