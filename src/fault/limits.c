@@ -14,6 +14,7 @@
 #include "fault/undo.h"
 
 #include <inttypes.h>
+#include <signal.h>
 
 enum { DEFAULT_PERIOD_US = 100000 }; /* the kernel's, if Docker reports none */
 /* Docker may learn of an exit later than it fails an update of that container. */
@@ -264,6 +265,7 @@ static int memory_set_limit(struct node_job *job, int64_t want,
 		       BYTES_TEXT(want));
 }
 
+/* Docker misses the kernel's report if the cgroup goes first. It then knows only the signal. */
 static bool memory_limit_has_killed(struct node_job *job)
 {
 	const struct clock *clock = job->ctx->clock;
@@ -273,7 +275,8 @@ static bool memory_limit_has_killed(struct node_job *job)
 
 	while (cluster_inspect(job->ctx->cluster, job->node, &s, &ignored) == 0) {
 		if (s.state != PROCESS_RUNNING || clock_now(clock) >= until_ns)
-			return s.state == PROCESS_EXITED && s.oom_killed;
+			return s.state == PROCESS_EXITED &&
+			       (s.oom_killed || s.exit_code == 128 + SIGKILL);
 		clock_sleep_until(clock, clock_now(clock) + EXIT_POLL_NS);
 	}
 	return false;

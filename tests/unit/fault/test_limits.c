@@ -275,13 +275,15 @@ static void note_text(void *arg, UNUSED int32_t id, UNUSED bool is_error,
 	strbuf_addf(arg, "%s\n", text);
 }
 
+static bool docker_sees_oom;
+
 /* As with cgroup v2: the node is gone before Docker has finished the update. */
 static void kill_in_update(const char *what)
 {
-	static const struct node_state killed = {.exists = true,
-						 .state = PROCESS_EXITED,
-						 .exit_code = 137,
-						 .oom_killed = true};
+	const struct node_state killed = {.exists = true,
+					  .state = PROCESS_EXITED,
+					  .exit_code = 137,
+					  .oom_killed = docker_sees_oom};
 
 	if (!strstr(what, "limit_memory"))
 		return;
@@ -292,6 +294,7 @@ static void kill_in_update(const char *what)
 
 START_TEST(a_limit_that_kills_the_node_at_once_has_had_its_effect)
 {
+	docker_sees_oom = _i;
 	fake_cluster_before(fake, kill_in_update);
 	(void)run_limit("memory", "kafka2", 32 * MIB);
 	check_text("killed for lack of memory by a limit of 32");
@@ -384,7 +387,8 @@ static Suite *fault_limits_suite(void)
 		tc, of_two_memory_limits_the_younger_counts_and_the_original_comes_back,
 		0, 2);
 	tcase_add_test(tc, with_restart_the_limit_is_set_while_the_node_is_stopped);
-	tcase_add_test(tc, a_limit_that_kills_the_node_at_once_has_had_its_effect);
+	tcase_add_loop_test(tc, a_limit_that_kills_the_node_at_once_has_had_its_effect, 0,
+			    2);
 	tcase_add_test(tc, a_node_killed_for_lack_of_memory_is_started_again_and_said_so);
 	tcase_add_loop_test(tc, whatever_call_on_a_limit_fails_healing_leaves_it_clean, 0,
 			    2 * MOST_CALLS);

@@ -5,12 +5,13 @@ declare -A seen
 
 # locate NODE : sets pid, address, data and cgroup for the observers
 locate() {
-	local is_oom
-	read -r pid is_oom data address < <(docker inspect "$project-$1-1" -f \
-		'{{.State.Pid}} {{.State.OOMKilled}} {{(index .Mounts 0).Source}} {{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}')
+	local id is_oom
+	read -r id pid is_oom data address < <(docker inspect "$project-$1-1" -f \
+		'{{.Id}} {{.State.Pid}} {{.State.OOMKilled}} {{(index .Mounts 0).Source}} {{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}')
 	seen[running]=$((pid > 0))
 	seen[oom_killed]=0
-	[ "$is_oom" = false ] || seen[oom_killed]=1
+	# Docker sometimes misses what the kernel has logged.
+	if [ "$is_oom" != false ] || grep -q "oom-kill:.*oom_memcg=[^,]*$id" <(dmesg); then seen[oom_killed]=1; fi
 	cgroup=/sys/fs/cgroup$(sed -n 's/^0:://p' "/proc/$pid/cgroup" 2>/dev/null)
 }
 
