@@ -192,7 +192,7 @@ static bool advise_on_lost_voter(struct advice_search *s)
 					 : NULL;
 
 	if (n)
-		advise_in_words(s, MESSAGE(REMEDY_LOST_VOTER, message_text(n->name)));
+		advise_in_words(s, MESSAGE(REMEDY_LOST_VOTER, n->name));
 	return n != NULL;
 }
 
@@ -269,7 +269,7 @@ struct next_steps next_steps_of(const struct findings *f, const struct expect_re
 		return s.found;
 	advise_on_ids(&s);
 	if (s.found.len == 0 && lookup->where != MSG_COUNT) {
-		advise_hint(&s, MESSAGE(HINT_NO_SETTING, message_text(x->kind),
+		advise_hint(&s, MESSAGE(HINT_NO_SETTING, x->kind,
 					message_make(lookup->where, NULL)));
 		advise_on_version(&s);
 	}

@@ -211,8 +211,6 @@ char *fix_measured_cost(const struct findings *failed, const struct findings *tr
 	cost_add_count(&text, findings_total(failed, DAMAGE_LOST, NULL),
 		       findings_total(tried, DAMAGE_LOST, NULL), lost.en);
 	cost_add_count(&text, before.duplicated, after.duplicated, twice.en);
-	message_release(&lost);
-	message_release(&twice);
 	cost_add_count(&text, before.rejected + before.unknown,
 		       after.rejected + after.unknown, "failed writes");
 	return text.len ? strbuf_detach(&text) : NULL;
@@ -223,7 +221,6 @@ char *fix_objection(const struct findings *failed, const struct findings *tried)
 	uint64_t lost = findings_total(tried, DAMAGE_LOST, NULL);
 	struct doubt doubt = findings_total_doubt(tried, DAMAGE_LOST);
 
-	message_release(&doubt.text);
 	for (size_t i = 0; i < failed->n_actions; i++) {
 		const struct action_finding *a = &failed->actions[i];
 
@@ -239,7 +236,6 @@ char *fix_objection(const struct findings *failed, const struct findings *tried)
 		char *text = xasprintf("it lost %" PRIu64 " record%s of %s", lost,
 				       lost == 1 ? "" : "s", owner.en);
 
-		message_release(&owner);
 		return text;
 	}
 	return doubt.code && doubt.code != CODE_NO_DEMAND

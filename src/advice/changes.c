@@ -236,10 +236,8 @@ bool advise_client(struct advice_search *s, const struct workload_plan *w,
 		is_in_effect = row->direction == CHANGE_TO && row->value;
 		next_step_release(&step);
 	}
-	if (is_in_effect || !fix.en) {
-		message_release(&fix);
+	if (is_in_effect || !fix.en)
 		return false;
-	}
 	advise_step(s, NEXT_STEP_IN_WORDS, fix);
 	return true;
 }

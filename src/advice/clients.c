@@ -102,10 +102,9 @@ struct message hint_by_error(const struct workload_plan *w,
 	const struct kafka_error *row = kafka_error_find(error->code);
 	const char *settings = kafka_error_settings(error->code);
 
-	return settings ? MESSAGE(HINT_ERROR_SETTINGS, message_text(w->name),
-				  message_text(kafka_error_name(error->code)),
-				  message_pair(row->meaning, row->russian),
-				  message_text(settings))
+	return settings ? MESSAGE(HINT_ERROR_SETTINGS, w->name,
+				  kafka_error_name(error->code),
+				  message_pair(row->meaning, row->russian), settings)
 			: MESSAGE_NONE;
 }
 
@@ -260,7 +259,7 @@ static struct message remedy_for_redelivery(const struct advice_search *s,
 				 w->name);
 	if (strcmp(l->how, "stopped") == 0)
 		return remedy_of(MSG_REMEDY_AFTER_REBALANCE, w->name);
-	return MESSAGE(REMEDY_UNCOMMITTED, message_text(w->name),
+	return MESSAGE(REMEDY_UNCOMMITTED, w->name,
 		       message_at(l->at_ns - s->f->begin_ns));
 }
 

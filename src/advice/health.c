@@ -77,9 +77,7 @@ bool advise_on_user_data(struct advice_search *s, const struct expect_result *j)
 			  ? sum.worst->group
 			  : sum.worst->topic;
 	name = watched_shown_name(subject ? subject : "");
-	advise_in_words(
-		s, message_make(entry_fix(sum.worst),
-				(struct message[]){message_text(name), MESSAGE_NONE}));
+	advise_in_words(s, MESSAGE_OF(entry_fix(sum.worst), name));
 	free(name);
 	return expect_is(s->x, EXPECT_OF_HEALTH) ||
 	       (uint64_t)j->value == entries_count(s->f, expect_counts(s->x));

@@ -185,12 +185,11 @@ static struct message library_idempotence(enum client_family family, const char 
 	struct message m;
 
 	if (family == FAMILY_KAFKA_GO)
-		return MESSAGE(APP_CHANGE_NO_IDEMPOTENCE, message_text("kafka-go"),
+		return MESSAGE(APP_CHANGE_NO_IDEMPOTENCE, "kafka-go",
 			       MESSAGE_PLAIN(APP_CHANGE_KEYS));
 	if (family == FAMILY_FRANZ_GO)
-		return MESSAGE(APP_CHANGE_REMOVE,
-			       message_text("kgo.DisableIdempotentWrite()"));
-	m = MESSAGE(APP_CHANGE_SET, message_text(words));
+		return MESSAGE(APP_CHANGE_REMOVE, "kgo.DisableIdempotentWrite()");
+	m = MESSAGE(APP_CHANGE_SET, words);
 	if (family == FAMILY_UNKNOWN)
 		return MESSAGE(APP_CHANGE_IF_SUPPORTED, m,
 			       MESSAGE_PLAIN(APP_CHANGE_KEYS));
@@ -212,7 +211,7 @@ static struct message library_phrase(enum msg_id with, const char *words,
 		message_append(&m, ":", message_text(words));
 		return m;
 	}
-	return message_make(with, (struct message[]){message_text(words), MESSAGE_NONE});
+	return MESSAGE_OF(with, words);
 }
 
 /* The general sentence, and the library's words after it if it has some. */
@@ -251,12 +250,11 @@ static struct message library_usual_advice(const struct application_client *c,
 				      c->seen && c->seen->fetches ? w->consumer_errors
 								  : errors,
 				      MSG_APP_CHANGE_GO_ON_ANY);
-	case PROBLEM_ONE_BOOTSTRAP:
-		return MESSAGE(APP_CHANGE_BOOTSTRAP, message_text(w->bootstrap));
+	case PROBLEM_ONE_BOOTSTRAP: return MESSAGE(APP_CHANGE_BOOTSTRAP, w->bootstrap);
 	case PROBLEM_UNCHECKED_SEND:
 		return library_phrase(MSG_APP_CHANGE_WAIT, w->result,
 				      MSG_APP_CHANGE_WAIT_ANY);
-	case PROBLEM_ACKS: return MESSAGE(APP_CHANGE_SET, message_text(w->acks));
+	case PROBLEM_ACKS: return MESSAGE(APP_CHANGE_SET, w->acks);
 	case PROBLEM_REPLICAS: return MESSAGE_PLAIN(APP_CHANGE_REPLICAS);
 	case PROBLEM_RETRIES: return library_idempotence(family, w->idempotence);
 	case PROBLEM_RESENT: return MESSAGE_PLAIN(APP_CHANGE_KEYS);
@@ -264,7 +262,7 @@ static struct message library_usual_advice(const struct application_client *c,
 		return library_example(MSG_APP_CHANGE_COMMIT, w->commit);
 	case PROBLEM_REPROCESSED:
 		return w->exactly_once && !p->is_outside_kafka
-			       ? MESSAGE(APP_CHANGE_SET, message_text(w->exactly_once))
+			       ? MESSAGE(APP_CHANGE_SET, w->exactly_once)
 			       : MESSAGE_PLAIN(APP_CHANGE_UPSERT);
 	}
 	return MESSAGE_NONE;

@@ -177,10 +177,10 @@ static bool fix_own_setting(const struct fix_case *c)
 
 static bool fix_first_group(const struct fix_case *c)
 {
-	return advise_client(c->search, c->client,
-			     MESSAGE(REMEDY_FIRST_GROUP, message_text(c->client->group),
-				     message_number(offsets_topic_lacks_brokers(
-					     c->f, c->w->outage.from_ns))));
+	return advise_client(
+		c->search, c->client,
+		MESSAGE(REMEDY_FIRST_GROUP, c->client->group,
+			offsets_topic_lacks_brokers(c->f, c->w->outage.from_ns)));
 }
 
 static bool fix_offset_replicas(const struct fix_case *c)
@@ -212,9 +212,7 @@ static bool fix_queue(const struct fix_case *c)
 			(struct advised_setting){
 				setting, xstrdup(has),
 				xasprintf("%" PRIu64, (uint64_t)now + more)});
-	advise_step(c->search, step,
-		    MESSAGE(REMEDY_QUEUE_FULL, message_text(c->client->name),
-			    message_number(more)));
+	advise_step(c->search, step, MESSAGE(REMEDY_QUEUE_FULL, c->client->name, more));
 	return true;
 }
 

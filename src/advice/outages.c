@@ -234,7 +234,7 @@ void advise_replicas(struct advice_search *s, enum advice_kind kind, const char 
 	advise_kind(s, step,
 		    kind == ADVICE_REPLICAS_TO_SERVE ? MESSAGE_PLAIN(EFFECT_OTHER_LEADS)
 						     : MESSAGE_PLAIN(EFFECT_OTHER_KEEPS),
-		    MESSAGE(PRICE_REPLICAS, message_number(replicas)));
+		    MESSAGE(PRICE_REPLICAS, replicas));
 }
 
 /* The state with a leader and the smallest ISR during the outage; NULL: there was no leader. */
@@ -282,11 +282,9 @@ static void advise_on_min_isr(struct advice_search *s, const struct failed_outag
 			     xasprintf("%d", (int)min.value),
 			     xasprintf("%zu", least->isr.len));
 	advise_kind(s, step,
-		    MESSAGE(EFFECT_SMALLER_ISR, message_number(least->isr.len),
-			    message_number(least->replicas.len)),
+		    MESSAGE(EFFECT_SMALLER_ISR, least->isr.len, least->replicas.len),
 		    least->isr.len == 1 ? MESSAGE_PLAIN(PRICE_ONE_COPY)
-					: MESSAGE(PRICE_FEWER_COPIES,
-						  message_number(least->isr.len)));
+					: MESSAGE(PRICE_FEWER_COPIES, least->isr.len));
 }
 
 /* ---- a client fails ---- */
@@ -481,8 +479,7 @@ static void advise_without_remedy(struct advice_search *s, const struct failed_o
 		return;
 	if (left_ns < o->ns && r == REASON_REBALANCE) {
 		(void)advise_client(s, o->workload,
-				    MESSAGE(REMEDY_DEAD_MEMBER,
-					    message_text(o->workload->name),
+				    MESSAGE(REMEDY_DEAD_MEMBER, o->workload->name,
 					    message_duration(o->limit_ns)));
 		return;
 	}
@@ -493,8 +490,7 @@ static void advise_without_remedy(struct advice_search *s, const struct failed_o
 		advise_hint(s, MESSAGE(HINT_NO_TIMEOUT, message_duration(o->limit_ns),
 				       message_duration(left_ns), name));
 	else
-		advise_hint(s, MESSAGE(HINT_LONGEST_CAUSE,
-				       message_text(o->workload->name), name,
+		advise_hint(s, MESSAGE(HINT_LONGEST_CAUSE, o->workload->name, name,
 				       message_pair(reason_meaning(r),
 						    reason_meaning_in(r, LANG_RU)),
 				       MESSAGE_PLAIN(LOOK_AT_OUTAGES)));
@@ -551,12 +547,11 @@ static void advise_on_patience(struct advice_search *s, const struct failed_outa
 	    o->w->why.reason == REASON_THROTTLED ||
 	    (timeout_ns >= 0 && timeout_ns < o->ns))
 		return;
-	(void)advise_client(
-		s, o->workload,
-		MESSAGE(REMEDY_FAIL_SOONER, message_text(o->workload->name),
-			message_text(o->workload->is_java ? "delivery.timeout.ms"
-							  : "message.timeout.ms"),
-			message_duration(o->limit_ns)));
+	(void)advise_client(s, o->workload,
+			    MESSAGE(REMEDY_FAIL_SOONER, o->workload->name,
+				    o->workload->is_java ? "delivery.timeout.ms"
+							 : "message.timeout.ms",
+				    message_duration(o->limit_ns)));
 }
 
 void advise_on_outages(struct advice_search *s)

@@ -72,12 +72,12 @@ static void advise_on_loss(struct advice_search *s, const struct loss *l)
 	if (l->cause == LOSS_UNCLEAN_ELECTION)
 		advise_on_unclean_election(s, l);
 	else if (l->cause == LOSS_TOMBSTONE_MISSED)
-		advise_in_words(s, MESSAGE(NEXT_KEYS_RETURNED, message_text(w->topic)));
+		advise_in_words(s, MESSAGE(NEXT_KEYS_RETURNED, w->topic));
 	else if (l->cause == LOSS_TOPIC_DELETED &&
 		 findings_have_action(s->f, ACTION_DAMAGES_LOGS))
 		advise_in_words(s, remedy_of(MSG_REMEDY_KEEP_DISKS, w->topic));
 	else if (l->cause == LOSS_TOPIC_DELETED)
-		advise_in_words(s, MESSAGE(NEXT_TOPIC_DELETED, message_text(w->topic)));
+		advise_in_words(s, MESSAGE(NEXT_TOPIC_DELETED, w->topic));
 	else if (l->cause == LOSS_NOT_COPIED)
 		advise_value(
 			s,
@@ -167,16 +167,15 @@ static struct message skip_remedy(const struct skipped_records *k, const char *c
 	struct message name = message_text(consumer);
 
 	if (k->cause == SKIP_DELETED)
-		return MESSAGE(NEXT_SKIP_DELETED, name,
-			       message_text("kafka-delete-records.sh"));
+		return MESSAGE(NEXT_SKIP_DELETED, name, "kafka-delete-records.sh");
 
 	if (k->cause == SKIP_TRUNCATION)
-		return MESSAGE(NEXT_SKIP_TRUNCATION, name, message_text(k->setting));
+		return MESSAGE(NEXT_SKIP_TRUNCATION, name, k->setting);
 	if (k->cause == SKIP_UNFINISHED)
 		return MESSAGE(NEXT_SKIP_UNFINISHED, name);
 	if (k->cause == SKIP_RESET)
 		return MESSAGE(NEXT_SKIP_RESET, name);
-	return MESSAGE(NEXT_SKIP_RETENTION, name, message_text(k->setting));
+	return MESSAGE(NEXT_SKIP_RETENTION, name, k->setting);
 }
 
 void advise_on_skips(struct advice_search *s)

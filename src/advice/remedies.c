@@ -26,20 +26,18 @@ void advise_on_no_leader(struct advice_search *s, const char *topic)
 	p = peculiarity_of_setting(run, SETTING_UNCLEAN_ELECTION);
 	if (p.set)
 		text_list_add(&step.sets, p.set);
-	advise_step(s, step,
-		    p.nodes.len ? message_copy(&p.fix) : MESSAGE_PLAIN(USUAL_NO_LEADER));
+	advise_step(s, step, p.nodes.len ? p.fix : MESSAGE_PLAIN(USUAL_NO_LEADER));
 	peculiarity_release(&p);
 }
 
 struct message remedy_of(enum msg_id id, const char *name)
 {
-	return message_make(id, (struct message[]){message_text(name), MESSAGE_NONE});
+	return MESSAGE_OF(id, name);
 }
 
 struct message remedy_for_throttling(const struct workload_plan *w)
 {
-	return MESSAGE(REMEDY_THROTTLED, message_text(w->name),
-		       message_text(workload_quota(w)));
+	return MESSAGE(REMEDY_THROTTLED, w->name, workload_quota(w));
 }
 
 /* At the end of the scope. */
@@ -72,9 +70,7 @@ static void advise_on_signals_of(struct advice_search *s, const struct observati
 		advise_in_words(s, remedy_for_throttling(w));
 	FOR_EACH_OBSERVATION (x, seen, SEEN_POLL_OVERDUE)
 		if (x->workload == workload && x->from_ns >= s->scope.from_ns)
-			(void)advise_client(
-				s, w,
-				MESSAGE(REMEDY_POLL_OVERDUE, message_text(w->name)));
+			(void)advise_client(s, w, MESSAGE(REMEDY_POLL_OVERDUE, w->name));
 	if (expect_is(s->x, EXPECT_OF_LATENCY) &&
 	    2 * advice_load(s, workload)->late > advice_load(s, workload)->due &&
 	    consumer_reads_follower(s, seen, workload))
@@ -106,14 +102,10 @@ void advise_placement(struct advice_search *s, const char *topic,
 	rack = missing.len > 1 ? nodes_rack(s->f, &missing) : NULL;
 	needed = missing.len + (size_t)min_isr;
 	if (rack)
-		advise_in_words(s, MESSAGE(REMEDY_RACKS, message_number(missing.len),
-					   message_number(step->replicas.len),
-					   message_text(topic), message_text(rack),
-					   message_number((uint64_t)min_isr)));
+		advise_in_words(s, MESSAGE(REMEDY_RACKS, missing.len, step->replicas.len,
+					   topic, rack, min_isr));
 	else if (missing.len > 1 && (int64_t)step->replicas.len > min_isr)
-		advise_in_words(s,
-				MESSAGE(REMEDY_ONE_AT_A_TIME, message_number(missing.len),
-					message_text(topic)));
+		advise_in_words(s, MESSAGE(REMEDY_ONE_AT_A_TIME, missing.len, topic));
 	if (!rack && needed <= topology_brokers(&s->f->run->header.topology))
 		advise_step(
 			s,
@@ -122,9 +114,7 @@ void advise_placement(struct advice_search *s, const char *topic,
 						    "replication.factor",
 						    xasprintf("%zu", step->replicas.len),
 						    xasprintf("%zu", needed)}),
-			MESSAGE(REMEDY_MORE_REPLICAS, message_text(topic),
-				message_number(needed),
-				message_number((uint64_t)min_isr)));
+			MESSAGE(REMEDY_MORE_REPLICAS, topic, needed, min_isr));
 	ids_release(&missing);
 }
 

@@ -65,7 +65,7 @@ static struct message next_step_as_settings(const struct next_step *step)
 		advised = MESSAGE(ADVICE_AND, advised,
 				  message_textf("`%s=%s`", c[1].setting, c[1].advised));
 	return MESSAGE(ADVICE_SET_ON, advised,
-		       step->of ? MESSAGE(ADVICE_ON_TOPIC, message_text(step->of))
+		       step->of ? MESSAGE(ADVICE_ON_TOPIC, step->of)
 				: MESSAGE_PLAIN(ADVICE_ON_NODES));
 }
 
@@ -82,9 +82,7 @@ struct message next_step_spell_change(const struct advice_search *s,
 		return change;
 	now = message_text(c->value);
 	return MESSAGE(ADVICE_NOW, change,
-		       step->n_changes > 1
-			       ? MESSAGE(ADVICE_AND, now, message_text(c[1].value))
-			       : now);
+		       step->n_changes > 1 ? MESSAGE(ADVICE_AND, now, c[1].value) : now);
 }
 
 void advise_kind(struct advice_search *s, struct next_step step, struct message effect,
@@ -116,7 +114,7 @@ void advise_hint(struct advice_search *s, struct message text)
 
 struct message next_step_labelled(const struct next_step *step)
 {
-	struct message text = message_copy(&step->text);
+	struct message text = step->text;
 
 	return step->is_hint ? MESSAGE(HINT, text) : MESSAGE(FIX, text);
 }
@@ -128,7 +126,6 @@ void next_step_release(struct next_step *step)
 		free(step->changes[i].advised);
 	}
 	text_list_release(&step->sets);
-	message_release(&step->text);
 }
 
 static bool next_steps_are_alike(const struct next_step *a, const struct next_step *b)

@@ -137,14 +137,11 @@ static char *timeout_text(const struct failover_settings *s, size_t at)
 static struct message timeout_effect(const struct timeout_case *c, int ms)
 {
 	struct delay d = timeout_delay(c, ms);
-	struct message effect = message_make(
+	struct message effect = MESSAGE_OF(
 		c->row->effect,
-		(struct message[]){MESSAGE(ADVICE_ABOUT,
-					   message_units("%.2g", ns_to_s(d.least_ns)),
-					   message_units("%.2g s", ns_to_s(d.most_ns)),
-					   message_duration(c->wait->span.to_ns -
-							    c->wait->span.from_ns)),
-				   MESSAGE_NONE});
+		MESSAGE(ADVICE_ABOUT, message_units("%.2g", ns_to_s(d.least_ns)),
+			message_units("%.2g s", ns_to_s(d.most_ns)),
+			message_duration(c->wait->span.to_ns - c->wait->span.from_ns)));
 
 	if (c->wait->limit_ns < 0 || timeout_meets_limit(c, ms))
 		return effect;
@@ -168,9 +165,7 @@ static void timeout_advise(struct advice_search *s, const struct timeout_case *c
 	step.least_ns = d.least_ns;
 	step.most_ns = d.most_ns;
 	advise_kind(s, step, timeout_effect(c, ms),
-		    message_make(row->price,
-				 (struct message[]){message_units("%d s", ms / 1000),
-						    MESSAGE_NONE}));
+		    MESSAGE_OF(row->price, message_units("%d s", ms / 1000)));
 }
 
 /* False: the value of the setting is unknown. */
@@ -225,7 +220,7 @@ void advise_sole_timeout(struct advice_search *s, const struct timed_wait *wait)
 	if (t.found.len && wait->limit_ns >= 0 &&
 	    wait->outage_ns - t.gain_ns > wait->limit_ns)
 		advise_hint(s, MESSAGE(HINT_TIMEOUT_TOO_LITTLE,
-				       message_text(advice_rows[wait->kind].setting),
+				       advice_rows[wait->kind].setting,
 				       message_duration(wait->limit_ns),
 				       message_duration(wait->outage_ns - t.gain_ns)));
 	else if (t.found.len)

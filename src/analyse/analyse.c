@@ -119,8 +119,6 @@ static void release_windows(struct workload_finding *w)
 	for (size_t i = 0; i < w->n_windows; i++) {
 		struct outage_reason *why = &w->windows[i].why;
 
-		for (size_t k = 0; k < why->n_evidence; k++)
-			message_release(&why->evidence[k]);
 		free(why->evidence);
 	}
 	free(w->windows);
@@ -176,12 +174,9 @@ void findings_release(struct findings *f)
 		free(f->topics[i].leaders);
 	}
 	for (size_t i = 0; i < f->n_log_patterns; i++) {
-		message_release(&f->log_patterns[i].words);
 		free(f->log_patterns[i].line);
 		free(f->log_patterns[i].topic);
 	}
-	for (size_t i = 0; i < f->n_notes; i++)
-		message_release(&f->notes[i]);
 	if (plan)
 		partition_histories_release(f);
 	losses_release(f);

@@ -13,7 +13,6 @@
 #define HIDDEN_WORTH_A_NOTE_NS NS_PER_S
 enum { EVENT_NOTES = 50 };
 
-/* Takes `m`. */
 static void notes_append(struct findings *f, struct message m)
 {
 	*GROW(f->notes, f->n_notes) = m;
@@ -32,14 +31,13 @@ static void notes_append_run(struct findings *f)
 	if (!run->ended)
 		notes_append(f, MESSAGE_PLAIN(NOTE_INTERRUPTED));
 	if (run->torn_lines)
-		notes_append(f,
-			     MESSAGE(NOTE_TORN_STREAMS, message_number(run->torn_lines)));
+		notes_append(f, MESSAGE(NOTE_TORN_STREAMS, run->torn_lines));
 	for (size_t i = 0; i < run->n_ledgers; i++)
 		torn += run->ledgers[i].torn_bytes > 0;
 	if (torn)
-		notes_append(f, MESSAGE(NOTE_TORN_LEDGERS, message_number(torn)));
+		notes_append(f, MESSAGE(NOTE_TORN_LEDGERS, torn));
 	if (run->new_lines)
-		notes_append(f, MESSAGE(NOTE_NEW_EVENTS, message_number(run->new_lines)));
+		notes_append(f, MESSAGE(NOTE_NEW_EVENTS, run->new_lines));
 }
 
 static void notes_append_phases(struct findings *f)
@@ -60,10 +58,9 @@ static void notes_append_actions(struct findings *f)
 		if (!f->actions[i].failed)
 			continue;
 		why = action_outcome_text(&f->actions[i]);
-		notes_append(f,
-			     MESSAGE(NOTE_ACTION_FAILED, message_text(f->actions[i].kind),
-				     notes_time(f, f->actions[i].done_ns),
-				     message_recorded(why)));
+		notes_append(f, MESSAGE(NOTE_ACTION_FAILED, f->actions[i].kind,
+					notes_time(f, f->actions[i].done_ns),
+					message_recorded(why)));
 		free(why);
 	}
 }
@@ -74,26 +71,23 @@ static void notes_append_workload(struct findings *f, size_t i, const struct rec
 	const struct workload_finding *w = &f->workloads[i];
 
 	if (!w->measurable)
-		notes_append(f, MESSAGE(NOT_ACKNOWLEDGED, message_text(p->name)));
+		notes_append(f, MESSAGE(NOT_ACKNOWLEDGED, p->name));
 	else if (w->late_after_too_small)
-		notes_append(f, MESSAGE(NOTE_LATE_AFTER, message_text(p->name),
+		notes_append(f, MESSAGE(NOTE_LATE_AFTER, p->name,
 					message_duration(p->late_after_ns),
 					message_duration(w->steady_p99_ns)));
 	for (size_t k = 0; k < p->n_config_warnings; k++)
 		if (p->config_warnings[k].text)
 			notes_append(
-				f, MESSAGE(NOTE_CONFIG, message_text(p->name),
+				f, MESSAGE(NOTE_CONFIG, p->name,
 					   message_recorded(p->config_warnings[k].text)));
 	if (w->run.missing)
-		notes_append(f, MESSAGE(NOTE_MISSING_ROWS, message_text(p->name),
-					message_number(w->run.missing)));
+		notes_append(f, MESSAGE(NOTE_MISSING_ROWS, p->name, w->run.missing));
 	if (r->twice)
-		notes_append(f, MESSAGE(NOTE_REPEATED_ROWS, message_text(p->name),
-					message_number(r->twice)));
+		notes_append(f, MESSAGE(NOTE_REPEATED_ROWS, p->name, r->twice));
 	if (r->first && r->len > r->first[r->n_partitions])
-		notes_append(f,
-			     MESSAGE(NOTE_UNASSIGNED_RECORDS, message_text(p->name),
-				     message_number(r->len - r->first[r->n_partitions])));
+		notes_append(f, MESSAGE(NOTE_UNASSIGNED_RECORDS, p->name,
+					r->len - r->first[r->n_partitions]));
 }
 
 static void notes_append_hidden_end(struct findings *f, size_t i)
@@ -103,10 +97,9 @@ static void notes_append_hidden_end(struct findings *f, size_t i)
 					 .window;
 
 	if (w && w->hidden_ns > HIDDEN_WORTH_A_NOTE_NS)
-		notes_append(f,
-			     MESSAGE(RECOVERY_HIDDEN,
-				     message_text(f->run->header.plan.workloads[i].name),
-				     message_duration(w->hidden_ns)));
+		notes_append(f, MESSAGE(RECOVERY_HIDDEN,
+					f->run->header.plan.workloads[i].name,
+					message_duration(w->hidden_ns)));
 }
 
 /* The note about the interruption covers the last seconds. */
@@ -116,7 +109,7 @@ static void notes_append_unanswered(struct findings *f, size_t i)
 	struct span unrecorded = f->workloads[i].unrecorded;
 
 	if (span_ns(unrecorded) > UNFLUSHED_NS + p->late_after_ns)
-		notes_append(f, MESSAGE(NOTE_UNANSWERED, message_text(p->name),
+		notes_append(f, MESSAGE(NOTE_UNANSWERED, p->name,
 					notes_time(f, unrecorded.from_ns)));
 }
 
@@ -124,16 +117,14 @@ static void notes_append_perf(struct findings *f, const struct workload_plan *p,
 			      const struct perf_finding *b)
 {
 	if (b->from_ns == NEVER) {
-		notes_append(f, MESSAGE(NOTE_PERF_NOT_STARTED, message_text(p->name),
-					message_number((uint64_t)p->records)));
+		notes_append(f, MESSAGE(NOTE_PERF_NOT_STARTED, p->name, p->records));
 		return;
 	}
 	if (!b->all_sent)
-		notes_append(f, MESSAGE(NOTE_PERF_INCOMPLETE, message_text(p->name),
-					message_number(b->sent),
-					message_number((uint64_t)p->records)));
+		notes_append(f,
+			     MESSAGE(NOTE_PERF_INCOMPLETE, p->name, b->sent, p->records));
 	if (b->generator_bound)
-		notes_append(f, MESSAGE(NOTE_PERF_GENERATOR, message_text(p->name)));
+		notes_append(f, MESSAGE(NOTE_PERF_GENERATOR, p->name));
 }
 
 static void notes_append_observer(struct findings *f)
@@ -173,8 +164,7 @@ static void notes_append_oom(struct findings *f, size_t i)
 	const struct node *n = topology_any_by_id(&f->run->header.topology, ev->node);
 
 	if (event_is_docker_action(ev, "oom") && is_first_oom(&f->run->timeline, i))
-		notes_append(f, MESSAGE(NOTE_OUT_OF_MEMORY,
-					message_text(n ? n->name : "a node"),
+		notes_append(f, MESSAGE(NOTE_OUT_OF_MEMORY, n ? n->name : "a node",
 					notes_time(f, ev->at_ns)));
 }
 
@@ -196,10 +186,8 @@ static struct message notes_sentence(const struct event *ev)
 		struct message value = message_recorded(ev->fact.values.item[i].text);
 
 		params_set(&russian.values, ev->fact.values.item[i].name, value.ru, 0);
-		message_release(&value);
 	}
-	free(m.ru);
-	m.ru = fact_sentence(&russian, LANG_RU);
+	m.ru = message_pool_keep(fact_sentence(&russian, LANG_RU));
 	params_release(&russian.values);
 	return m;
 }
@@ -251,7 +239,7 @@ static void notes_append_host(struct findings *f, size_t i)
 	back = host_recovered_ns(&f->run->timeline, i);
 	notes_append(f,
 		     MESSAGE(NOTE_HOST_SILENT,
-			     ev->name[0] ? MESSAGE(ENGINE_OF_HOST, message_text(ev->name))
+			     ev->name[0] ? MESSAGE(ENGINE_OF_HOST, ev->name)
 					 : MESSAGE_PLAIN(ENGINE),
 			     notes_time(f, ev->at_ns),
 			     back == NEVER ? MESSAGE_PLAIN(THE_END) : notes_time(f, back),
@@ -273,10 +261,9 @@ static void notes_append_clocks(struct findings *f)
 		const struct clock_finding *c = &f->clocks[i];
 
 		notes_append(f, MESSAGE(NOTE_CLOCK,
-					*c->host ? MESSAGE(HOST, message_text(c->host))
+					*c->host ? MESSAGE(HOST, c->host)
 						 : MESSAGE_PLAIN(ENGINE),
-					notes_clock_offset(c->last_ns),
-					message_number(c->measured),
+					notes_clock_offset(c->last_ns), c->measured,
 					message_duration(c->moved_ns),
 					message_duration(c->unsure_ns)));
 	}

@@ -29,6 +29,5 @@ void sentence_add_accepted(struct message *sentence, const struct findings *f)
 	if (names.en)
 		message_append(sentence, "; ", MESSAGE(ACCEPTED_BUG, names));
 	if (unused)
-		message_append(sentence, "; ",
-			       MESSAGE(ACCEPTED_UNUSED, message_number(unused)));
+		message_append(sentence, "; ", MESSAGE(ACCEPTED_UNUSED, unused));
 }

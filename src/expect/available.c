@@ -14,7 +14,7 @@ static struct message availability_format(const struct evaluation *j,
 		return MESSAGE(NO_DEMAND, who);
 	return MESSAGE(SERVED_SHARE,
 		       message_units("%.3f", 100.0 * (double)s->served / (double)s->due),
-		       who, message_number(s->served), message_number(s->due));
+		       who, s->served, s->due);
 }
 
 /* What the first fault did to the last records of the phase before it says nothing about that phase. */
@@ -39,11 +39,10 @@ static void availability_check_limit(struct evaluation *j, const struct target *
 				   .caveat = evaluation_target_caveat(j, t)};
 
 	if (hit)
-		message_append(&r.observed, ", ",
-			       MESSAGE(HIT_BY_ACTION, message_number(hit)));
+		message_append(&r.observed, ", ", MESSAGE(HIT_BY_ACTION, hit));
 	if (s.due)
 		r.value = (double)s.served * 1e6 / (double)s.due;
-	r.brief = MESSAGE(FAILED_AVAILABLE, message_text(t->plan->name),
+	r.brief = MESSAGE(FAILED_AVAILABLE, t->plan->name,
 			  message_units("%.5g %%", r.value / 1e4));
 	if (s.served > 0 && s.served < s.due) /* one record more or less */
 		r.bar = 1e6 / (double)s.due;

@@ -73,7 +73,7 @@ static void evaluate_command(struct evaluation *j, struct message *expected)
 		check_add(j, ev);
 	j->brief = MESSAGE(FAILED_COMMAND,
 			   check_name(params_text(&j->x->params, "run", "")),
-			   message_copy(&j->observed));
+			   j->observed);
 }
 
 static const struct field command_fields[] = {

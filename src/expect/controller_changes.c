@@ -27,7 +27,7 @@ static void controller_changes_check_limit(struct evaluation *j, size_t changes,
 	struct measured_value r = {.value = (double)changes,
 				   .limit = (double)evaluation_num(j, limit),
 				   .at_most = at_most,
-				   .observed = MESSAGE(CHANGES, message_number(changes))};
+				   .observed = MESSAGE(CHANGES, changes)};
 
 	r.caveat = evaluation_controller_caveat(j);
 	if (unknown_times_decide(j, &r))

@@ -69,7 +69,7 @@ static struct count_totals count_records(const struct evaluation *j,
 
 	if (!doubt.code && removed && (needs_all || !own.tally.found))
 		doubt = (struct doubt){CODE_HAD_NOTHING_TO_CHECK,
-				       MESSAGE(REMOVED_UNSEEN, message_number(removed))};
+				       MESSAGE(REMOVED_UNSEEN, removed)};
 	return (struct count_totals){count_at(&own.tally, row->at), own.tally.sent,
 				     doubt};
 }
@@ -96,9 +96,8 @@ static struct count_totals count_transactions(const struct evaluation *j,
 	if (sum.all == 0)
 		sum.doubt = (struct doubt){CODE_NO_DEMAND, MESSAGE_PLAIN(NO_TRANSACTION)};
 	else if (unverified)
-		sum.doubt = (struct doubt){
-			CODE_READ_BACK,
-			MESSAGE(UNVERIFIED_TRANSACTIONS, message_number(unverified))};
+		sum.doubt = (struct doubt){CODE_READ_BACK,
+					   MESSAGE(UNVERIFIED_TRANSACTIONS, unverified)};
 	else if (!j->f->settled)
 		sum.doubt = (struct doubt){CODE_READ_BACK,
 					   MESSAGE_PLAIN(READ_BACK_MISSING)};
@@ -131,7 +130,7 @@ struct count_observed {
 	struct caveat *caveat;
 };
 
-/* Takes the text and the caveat. */
+/* Takes the caveat. */
 static void count_add_source(struct count_observed *all, struct message text,
 			     struct caveat *caveat)
 {
@@ -152,20 +151,16 @@ static struct message count_of_subject(const struct findings *f, const struct su
 			      : s->tally.sent - (s->ids ? s->ids->before_up : 0);
 
 	if (s->source == SOURCE_IDS)
-		return message_make(
-			is_lost ? MSG_ARRIVAL_LOST_OF : MSG_ARRIVAL_DUPLICATED_OF,
-			(struct message[]){message_number(n), message_number(of),
-					   subject_name(f, s), MESSAGE_NONE});
+		return MESSAGE_OF(is_lost ? MSG_ARRIVAL_LOST_OF
+					  : MSG_ARRIVAL_DUPLICATED_OF,
+				  n, of, subject_name(f, s));
 	if (is_lost && subject_lost_unacknowledged(s))
-		return MESSAGE(CAPTURED_COUNT_OPEN,
-			       MESSAGE(LOST_AT_LEAST, message_number(n)));
+		return MESSAGE(CAPTURED_COUNT_OPEN, MESSAGE(LOST_AT_LEAST, n));
 	if (!n && subject_doubt_code(f, s, kind) == CODE_NOT_CAPTURED)
 		return MESSAGE(CAPTURED_COUNT_OPEN,
 			       is_lost ? MESSAGE_PLAIN(CAPTURED_LOST_OPEN)
 				       : MESSAGE_PLAIN(CAPTURED_TWICE_OPEN));
-	return message_make(
-		is_lost ? MSG_CAPTURED_LOST_OF : MSG_CAPTURED_TWICE_OF,
-		(struct message[]){message_number(n), message_number(of), MESSAGE_NONE});
+	return MESSAGE_OF(is_lost ? MSG_CAPTURED_LOST_OF : MSG_CAPTURED_TWICE_OF, n, of);
 }
 
 /* `lost` and `duplicated` are also about the subjects that are the user's. */
@@ -177,8 +172,7 @@ static void count_add_users(struct count_observed *all, const struct evaluation 
 	/* In a scenario that does not wait for the application's start, this is only a warning. */
 	if (kind == DAMAGE_LOST && a && a->buffered.en && !count_workload(j) &&
 	    plan_start_phase(j->plan) >= 0)
-		all->caveat = caveat_new(CODE_ACCEPTED_UNSEEN,
-					 message_copy(&a->buffered));
+		all->caveat = caveat_new(CODE_ACCEPTED_UNSEEN, a->buffered);
 	all->value = findings_total(j->f, kind, count_workload(j));
 	for (struct subject s = {0}; subject_next(j->f, &s);) {
 		struct doubt d;
@@ -190,8 +184,6 @@ static void count_add_users(struct count_observed *all, const struct evaluation 
 		if (s.tally.sent || s.source == SOURCE_IDS || d.code == CODE_NOT_CAPTURED)
 			count_add_source(all, count_of_subject(j->f, &s, kind),
 					 d.code ? caveat_new(d.code, d.text) : NULL);
-		else
-			message_release(&d.text);
 	}
 }
 
@@ -212,8 +204,7 @@ static struct count_observed count_all_sources(const struct evaluation *j,
 			MESSAGE_NONE};
 
 		if (!caveat && own->doubt.code)
-			caveat = caveat_new(own->doubt.code,
-					    message_copy(&own->doubt.text));
+			caveat = caveat_new(own->doubt.code, own->doubt.text);
 		count_add_source(&all, message_make(row->texts.observed, values), caveat);
 	}
 	if (!all.caveat)
@@ -243,20 +234,17 @@ static struct message count_lost_brief(const struct evaluation *j, uint64_t lost
 		}
 	}
 	if (!requests && unacknowledged)
-		return MESSAGE(FAILED_LEAST_LOST, message_number(lost),
+		return MESSAGE(FAILED_LEAST_LOST, lost,
 			       records_owner(j->f, damaged, name));
 	if (!requests && acked)
-		return MESSAGE(FAILED_RECORDS_LOST, message_number(lost),
-			       message_number(acked),
+		return MESSAGE(FAILED_RECORDS_LOST, lost, acked,
 			       records_owner(j->f, of_records, name));
-	m = MESSAGE(FAILED_REQUESTS_LOST, message_number(requests),
-		    message_number(accepted));
+	m = MESSAGE(FAILED_REQUESTS_LOST, requests, accepted);
 	if (name)
-		return MESSAGE(APP_CLIENT, message_text(name), m);
-	return lost > requests
-		       ? MESSAGE(FAILED_OTHERS_LOST, m, message_number(lost - requests),
-				 records_owner(j->f, damaged, NULL))
-		       : m;
+		return MESSAGE(APP_CLIENT, name, m);
+	return lost > requests ? MESSAGE(FAILED_OTHERS_LOST, m, lost - requests,
+					 records_owner(j->f, damaged, NULL))
+			       : m;
 }
 
 static struct message count_duplicated_brief(const struct evaluation *j, uint64_t n)
@@ -264,7 +252,7 @@ static struct message count_duplicated_brief(const struct evaluation *j, uint64_
 	unsigned sources = n ? findings_damaged_sources(j->f, DAMAGE_DUPLICATED)
 			     : ALL_SOURCES;
 
-	return MESSAGE(FAILED_DUPLICATED, message_number(n),
+	return MESSAGE(FAILED_DUPLICATED, n,
 		       records_owner(j->f, sources, count_workload(j)));
 }
 
@@ -275,10 +263,10 @@ static void count_add_entries(const struct evaluation *j, struct measured_value 
 	struct message text = entries_text(j->f, ANOMALY_LOST);
 
 	if (!has_others)
-		message_release(&r->brief);
+		r->brief = MESSAGE_NONE;
 	if (!findings_have_records(j->f))
-		message_release(&r->observed);
-	message_append(&r->brief, "; ", message_copy(&text));
+		r->observed = MESSAGE_NONE;
+	message_append(&r->brief, "; ", text);
 	message_append(&r->observed, "; ", text);
 }
 
@@ -332,11 +320,8 @@ struct message evaluation_count_expected(const struct evaluation *j, enum msg_id
 {
 	const char *name = count_workload(j);
 
-	return message_make(sentence,
-			    (struct message[]){evaluation_limits(j, evaluation_count),
-					       name ? MESSAGE(ABOUT, message_text(name))
-						    : message_text(""),
-					       MESSAGE_NONE});
+	return MESSAGE_OF(sentence, evaluation_limits(j, evaluation_count),
+			  name ? MESSAGE(ABOUT, name) : message_text(""));
 }
 
 struct caveat *evaluation_unrecorded_offsets_caveat(const struct evaluation *j)
@@ -348,9 +333,8 @@ struct caveat *evaluation_unrecorded_offsets_caveat(const struct evaluation *j)
 		const struct workload_plan *w = &j->plan->workloads[i];
 
 		if (workload_is_perf(w) && (!own || strcmp(own->topic, w->topic) == 0))
-			return caveat_new(
-				CODE_NOT_MEASURED,
-				MESSAGE(OFFSETS_NOT_RECORDED, message_text(w->name)));
+			return caveat_new(CODE_NOT_MEASURED,
+					  MESSAGE(OFFSETS_NOT_RECORDED, w->name));
 	}
 	return NULL;
 }
@@ -366,7 +350,6 @@ static void evaluate_count(struct evaluation *j, struct message *expected)
 		count_check_limit(j, row, &s, "at_most", true);
 	if (evaluation_has(j, "at_least"))
 		count_check_limit(j, row, &s, "at_least", false);
-	message_release(&s.doubt.text);
 	if (expect_counts(j->x) == ANOMALY_LOST)
 		evaluation_leave_out_stranded(j);
 }

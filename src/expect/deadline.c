@@ -8,7 +8,7 @@ static void set_base(const struct evaluation *j, const struct action_finding *a,
 {
 	d->base_ns = a->effective_ns;
 	d->unsure_ns = 0;
-	message_release(&d->caveat);
+	d->caveat = MESSAGE_NONE;
 	for (size_t i = 0; i < a->nodes.len; i++) {
 		int64_t unsure = clock_unsure_ns(j->f, a->nodes.id[i], a->effective_ns);
 
@@ -36,11 +36,6 @@ struct deadline evaluation_deadline(const struct evaluation *j)
 	return d;
 }
 
-void deadline_release(struct deadline *d)
-{
-	message_release(&d->caveat);
-}
-
 /* How long after the base it became so; not so at the end: beyond any limit and its bar. */
 static double reached_after(const struct evaluation *j, const struct deadline *d,
 			    int64_t since_ns, double bar)
@@ -59,7 +54,7 @@ static void measure_within(const struct evaluation *j, const struct deadline *d,
 	if (r->value <= 0)
 		r->bar = 0; /* it was so all along */
 	else if (!r->caveat && d->caveat.en)
-		r->caveat = caveat_new(CODE_CLOCK_UNSURE, message_copy(&d->caveat));
+		r->caveat = caveat_new(CODE_CLOCK_UNSURE, d->caveat);
 	if (since_ns == NEVER && !r->caveat && j->to_ns < d->base_ns + d->within_ns)
 		r->caveat = caveat_new(
 			CODE_PHASE_UNFINISHED,
@@ -88,7 +83,6 @@ bool evaluation_is_in_time(const struct evaluation *j, int64_t since_ns)
 	struct deadline d = evaluation_deadline(j);
 	bool is = deadline_is_met(&d, since_ns);
 
-	deadline_release(&d);
 	return is;
 }
 
@@ -131,7 +125,6 @@ void evaluation_since(struct evaluation *j, struct held_since since,
 	if (r.needs && measured_value_fails(&r))
 		r.caveat = busy_deadline_caveat(j, &d, since_ns, r.needs);
 	evaluation_add(j, &r);
-	deadline_release(&d);
 }
 
 struct caveat *evaluation_gap_caveat(const struct evaluation *j)
@@ -150,6 +143,5 @@ struct caveat *evaluation_gap_caveat(const struct evaluation *j)
 				CODE_OBSERVER_GAP,
 				MESSAGE(MONITORING_GAP, message_duration(length)));
 	}
-	deadline_release(&d);
 	return caveat;
 }

@@ -88,8 +88,7 @@ void remark_add_noise(struct verdicts *v, const struct findings *f)
 		if (i < v->len)
 			message_append(
 				&v->remark, "; ",
-				MESSAGE(NOTE_LATE_AFTER,
-					message_text(plan->workloads[w].name),
+				MESSAGE(NOTE_LATE_AFTER, plan->workloads[w].name,
 					message_duration(
 						plan->workloads[w].late_after_ns),
 					message_duration(f->workloads[w].steady_p99_ns)));

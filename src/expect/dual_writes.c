@@ -26,9 +26,8 @@ static struct doubt dual_writes_plan_doubt(const struct plan *p, bool *out_has_t
 
 		*out_has_two |= has_two;
 		if (workload_has_ids(w) && !path_first_topic(w))
-			return (struct doubt){
-				CODE_NOT_MEASURED,
-				MESSAGE(DUAL_WRITES_NO_TOPIC, message_text(w->name))};
+			return (struct doubt){CODE_NOT_MEASURED,
+					      MESSAGE(DUAL_WRITES_NO_TOPIC, w->name)};
 		if (w->id_from && has_two)
 			return (struct doubt){CODE_NOT_MEASURED,
 					      MESSAGE_PLAIN(TRY_OWN_IDS)};
@@ -58,13 +57,12 @@ static void evaluate_dual_writes(struct evaluation *j, struct message *expected)
 		r.observed = has_two ? MESSAGE_PLAIN(DUAL_WRITES_NONE_FAILED)
 				     : MESSAGE_PLAIN(DUAL_WRITES_ONE_PLACE);
 	else
-		r.observed = MESSAGE(DUAL_WRITES_SEEN, message_number(n));
+		r.observed = MESSAGE(DUAL_WRITES_SEEN, n);
 	if (r.value > r.limit && findings_accept_problems(j->f, ANOMALY_DUAL_WRITE))
 		evaluation_accept(j, &r);
 	if (r.value <= r.limit)
-		r.caveat = doubt.code ? caveat_new(doubt.code, message_copy(&doubt.text))
+		r.caveat = doubt.code ? caveat_new(doubt.code, doubt.text)
 				      : evaluation_scope_caveat(j);
-	message_release(&doubt.text);
 	evaluation_add(j, &r);
 }
 

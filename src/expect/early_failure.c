@@ -59,7 +59,6 @@ bool evaluation_take_early_failure(struct evaluation *j, const struct expect_row
 		if ((whole->phase < 0 || whole->phase == x.phase) &&
 		    evaluation_narrow(&part, row))
 			row->evaluate(&part, &expected);
-		message_release(&expected);
 		if (part.any && part.verdict == VERDICT_FAIL && part.at_most) {
 			evaluation_release(j);
 			*j = part;

@@ -19,8 +19,6 @@ struct evaluation evaluation_of(const struct findings *f, const struct expect_pl
 
 void evaluation_release(struct evaluation *j)
 {
-	message_release(&j->observed);
-	message_release(&j->brief);
 	caveat_free(j->caveat);
 }
 
@@ -47,8 +45,6 @@ struct caveat *caveat_new(enum code code, struct message text)
 
 void caveat_free(struct caveat *d)
 {
-	if (d)
-		message_release(&d->text);
 	free(d);
 }
 
@@ -67,13 +63,9 @@ static void evaluation_keep_worst(struct evaluation *j, enum verdict v, bool clo
 		     (v == j->verdict && excess > j->excess);
 
 	if (!worse) {
-		message_release(&r.observed);
-		message_release(&r.brief);
 		caveat_free(r.caveat);
 		return;
 	}
-	message_release(&j->observed);
-	message_release(&j->brief);
 	caveat_free(j->caveat);
 	j->any = true;
 	j->verdict = v;
@@ -136,12 +128,11 @@ void evaluation_add_count(struct evaluation *j, uint64_t n, struct message obser
 
 		if (!evaluation_has(j, limit))
 			continue;
-		r.observed = message_copy(&observed);
+		r.observed = observed;
 		if (more && (n == 0 || measured_value_passes(&r) == r.at_most))
-			r.caveat = caveat_new(more->code, message_copy(&more->text));
+			r.caveat = caveat_new(more->code, more->text);
 		evaluation_add(j, &r);
 	}
-	message_release(&observed);
 	caveat_free(more);
 }
 
@@ -217,7 +208,7 @@ static struct caveat *failed_caveat(const struct evaluation *j,
 {
 	char *why = action_outcome_text(a);
 	struct caveat *d = caveat_new(CODE_ACTION_UNPROVEN,
-				      MESSAGE(ACTION_FAILED_IN, message_text(a->kind),
+				      MESSAGE(ACTION_FAILED_IN, a->kind,
 					      message_phase_name(&j->plan->phases[phase]),
 					      message_recorded(why)));
 
@@ -234,14 +225,12 @@ static struct caveat *action_caveat(const struct evaluation *j, size_t phase,
 
 	if (!a)
 		return caveat_new(CODE_ACTION_UNPROVEN,
-				  MESSAGE(ACTION_NOT_EXECUTED, message_text(kind),
-					  message_text(p->name)));
+				  MESSAGE(ACTION_NOT_EXECUTED, kind, p->name));
 	if (a->failed)
 		return failed_caveat(j, a, phase);
 	if (a->effective_ns == NEVER)
 		return caveat_new(CODE_ACTION_UNPROVEN,
-				  MESSAGE(ACTION_UNCONFIRMED, message_text(kind),
-					  message_text(p->name)));
+				  MESSAGE(ACTION_UNCONFIRMED, kind, p->name));
 	return NULL;
 }
 
@@ -390,20 +379,18 @@ struct caveat *evaluation_target_caveat(const struct evaluation *j,
 	const char *name = t->plan->name;
 
 	if (!t->finding->measurable)
-		return caveat_new(CODE_NOT_MEASURED,
-				  MESSAGE(NOT_ACKNOWLEDGED, message_text(name)));
+		return caveat_new(CODE_NOT_MEASURED, MESSAGE(NOT_ACKNOWLEDGED, name));
 	if (evaluation_share(j, t).due == 0)
-		return caveat_new(CODE_NO_DEMAND,
-				  MESSAGE(NO_REQUESTS, message_text(name)));
+		return caveat_new(CODE_NO_DEMAND, MESSAGE(NO_REQUESTS, name));
 	if (t->scheduled_load->worst_lag_ns > t->plan->late_after_ns)
 		return caveat_new(
 			CODE_GENERATOR_LAGGED,
-			MESSAGE(GENERATOR_SLOW, message_text(name),
+			MESSAGE(GENERATOR_SLOW, name,
 				message_duration(t->scheduled_load->worst_lag_ns)));
 	if (t->scheduled_load->saturated > t->scheduled_load->held_by_queue)
-		return caveat_new(CODE_GENERATOR_LAGGED,
-				  MESSAGE(GENERATOR_SATURATED, message_text(name),
-					  message_number(t->scheduled_load->saturated)));
+		return caveat_new(
+			CODE_GENERATOR_LAGGED,
+			MESSAGE(GENERATOR_SATURATED, name, t->scheduled_load->saturated));
 	return NULL;
 }
 
@@ -433,8 +420,7 @@ struct caveat *evaluation_dead_client_caveat(const struct evaluation *j,
 		    ev->at_ns >= last_ns - j->f->bucket_ns &&
 		    strcmp(ev->name, t->plan->name) == 0 && fact_is_fatal(&ev->fact))
 			return caveat_new(CODE_NO_DEMAND,
-					  MESSAGE(WORKLOAD_DIED,
-						  message_text(t->plan->name),
+					  MESSAGE(WORKLOAD_DIED, t->plan->name,
 						  evaluation_when(j, ev->at_ns)));
 	}
 	return NULL;
@@ -448,12 +434,10 @@ struct caveat *evaluation_sparse_load(const struct evaluation *j, const struct t
 
 	if (due < FEWEST_RECORDS)
 		return caveat_new(CODE_THIN_DEMAND,
-				  MESSAGE(FEW_RECORDS, message_text(t->plan->name),
-					  message_number(due)));
+				  MESSAGE(FEW_RECORDS, t->plan->name, due));
 	if (spacing > most_ns)
-		return caveat_new(CODE_THIN_DEMAND,
-				  MESSAGE(SPARSE_LOAD, message_text(t->plan->name),
-					  message_duration(spacing)));
+		return caveat_new(CODE_THIN_DEMAND, MESSAGE(SPARSE_LOAD, t->plan->name,
+							    message_duration(spacing)));
 	return NULL;
 }
 
@@ -499,8 +483,7 @@ struct message evaluation_subject(const struct evaluation *j)
 		name ? name : operation_name(expectation_operation(j->x)));
 
 	if (evaluation_has(j, "node"))
-		return MESSAGE(ABOUT_TARGET, of,
-			       message_text(params_text(&j->x->params, "node", "")));
+		return MESSAGE(ABOUT_TARGET, of, params_text(&j->x->params, "node", ""));
 	if (!evaluation_has(j, "partition"))
 		return MESSAGE(ABOUT, of);
 	return MESSAGE(ABOUT_TARGET, of,

@@ -85,7 +85,7 @@ struct caveat *evaluation_actions_caveat(const struct evaluation *j, size_t phas
 struct caveat *evaluation_until_caveat(const struct findings *f, size_t phase);
 
 /* Adds a count for "at_least" and "at_most". What was counted is certain; `more`, why there may be more, only matters
- * where that could change the result. Takes both. */
+ * where that could change the result. Takes the caveat. */
 void evaluation_add_count(struct evaluation *j, uint64_t n, struct message observed,
 			  struct caveat *more);
 
@@ -155,9 +155,7 @@ struct deadline {
 	struct message caveat; /* why it proves nothing; none: it does */
 	int64_t within_ns;
 };
-/* caller: deadline_release() */
 struct deadline evaluation_deadline(const struct evaluation *j);
-void deadline_release(struct deadline *d);
 /* Does a state meet the deadline that holds from then on? */
 bool evaluation_is_in_time(const struct evaluation *j, int64_t since_ns);
 

@@ -39,11 +39,10 @@ static size_t exited_count(const struct evaluation *j, struct message *observed,
 					       evaluation_when(j, x->at_ns)));
 	}
 	if (n > EXITS_NAMED)
-		named = MESSAGE(STORY_MORE, named, message_number(n - EXITS_NAMED));
+		named = MESSAGE(STORY_MORE, named, n - EXITS_NAMED);
 	if (n > 1)
-		*brief = MESSAGE(FAILED_EXITS, message_number(n),
-				 exit_subject(j->f, first));
-	*observed = n > 1 ? MESSAGE(EXITS_FIRST, message_number(n), named)
+		*brief = MESSAGE(FAILED_EXITS, n, exit_subject(j->f, first));
+	*observed = n > 1 ? MESSAGE(EXITS_FIRST, n, named)
 		    : n   ? named
 			  : MESSAGE_PLAIN(EXITS_NONE);
 	return n;
@@ -62,14 +61,11 @@ static struct caveat *exited_excuse(const struct evaluation *j, double limit)
 			continue;
 		excuse = service_excuse(j->f, j->f->exits[i].node);
 		unexcused += !excuse.en;
-		if (first.en)
-			message_release(&excuse);
-		else
+		if (!first.en)
 			first = excuse;
 	}
 	if (first.en && unexcused <= limit)
 		return caveat_new(CODE_IMPAIRED, first);
-	message_release(&first);
 	return NULL;
 }
 

@@ -39,13 +39,12 @@ static struct caveat *group_find_caveat(const struct evaluation *j,
 {
 	if (group_count_of(j) == COUNT_FAILED_COMMITS && t->plan->commit == COMMIT_UNSEEN)
 		return caveat_new(CODE_NOT_MEASURED,
-				  MESSAGE(COMMITS_NOT_SEEN, message_text(t->plan->name)));
+				  MESSAGE(COMMITS_NOT_SEEN, t->plan->name));
 	if (group_count_of(j) == COUNT_REBALANCES && !t->plan->group)
-		return caveat_new(CODE_NOT_MEASURED,
-				  MESSAGE(NO_GROUP, message_text(t->plan->name)));
+		return caveat_new(CODE_NOT_MEASURED, MESSAGE(NO_GROUP, t->plan->name));
 	return t->scheduled_load->due == 0
-		       ? caveat_new(CODE_NO_DEMAND, MESSAGE(NO_RECORDS_SCHEDULED,
-							    message_text(t->plan->name)))
+		       ? caveat_new(CODE_NO_DEMAND,
+				    MESSAGE(NO_RECORDS_SCHEDULED, t->plan->name))
 		       : NULL;
 }
 
@@ -57,16 +56,13 @@ static void group_check_limit(struct evaluation *j, const struct target *t,
 		.value = (double)n,
 		.limit = (double)evaluation_num(j, limit),
 		.at_most = at_most,
-		.observed = message_make(group_phrases[group_count_of(j)].observed,
-					 (struct message[]){message_number(n),
-							    message_text(t->plan->name),
-							    MESSAGE_NONE}),
+		.observed = MESSAGE_OF(group_phrases[group_count_of(j)].observed, n,
+				       t->plan->name),
 		.caveat = group_find_caveat(j, t)};
 
 	if (at_most && measured_value_passes(&r) && t->scheduled_load->answered == 0)
-		r.caveat = caveat_new(
-			CODE_NO_DEMAND,
-			MESSAGE(NONE_RECEIVED, message_text(t->plan->name)));
+		r.caveat = caveat_new(CODE_NO_DEMAND,
+				      MESSAGE(NONE_RECEIVED, t->plan->name));
 	evaluation_add(j, &r);
 }
 
@@ -85,8 +81,7 @@ static void evaluate_group(struct evaluation *j, struct message *expected)
 	struct message limits = evaluation_limits(j, evaluation_count);
 	struct message name = message_text(params_text(&j->x->params, "workload", ""));
 
-	*expected = message_make(group_phrases[group_count_of(j)].expected,
-				 (struct message[]){limits, name, MESSAGE_NONE});
+	*expected = MESSAGE_OF(group_phrases[group_count_of(j)].expected, limits, name);
 	if (evaluation_has(j, "at_least"))
 		group_check_workloads(j, "at_least", false);
 	if (evaluation_has(j, "at_most"))

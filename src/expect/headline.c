@@ -74,11 +74,11 @@ static struct message failure_limit(const struct expect_result *j, enum bound_fo
 struct message failure_sentence(const struct findings *f, const struct expect_result *j)
 {
 	enum bound_form form = failure_form(j);
-	struct message m = message_in_scope(
-		f, message_copy(j->brief.en ? &j->brief : &j->observed), j->expect);
+	struct message m = message_in_scope(f, j->brief.en ? j->brief : j->observed,
+					    j->expect);
 
 	if (form == BOUND_STATE)
-		return MESSAGE(FAILED_EXPECTED, m, message_copy(&j->expected));
+		return MESSAGE(FAILED_EXPECTED, m, j->expected);
 	if (form == BOUND_NONE || (form == BOUND_COUNT && j->limit <= 0))
 		return m;
 	return j->is_upper_limit ? MESSAGE(FAILED_LIMIT, m, failure_limit(j, form))
@@ -144,10 +144,9 @@ struct message headline_of_failures(const struct verdicts *v, const struct findi
 		return MESSAGE_NONE;
 	m = failure_sentence(f, worst);
 	if (twice)
-		m = MESSAGE(FAILED_AND_DUPLICATED, m,
-			    message_number((uint64_t)twice->value));
+		m = MESSAGE(FAILED_AND_DUPLICATED, m, (uint64_t)twice->value);
 	for (const struct expect_result *j = v->expect_result;
 	     j < v->expect_result + v->len; j++)
 		others += j->verdict == VERDICT_FAIL && j != worst && j != twice;
-	return others ? MESSAGE(FAILED_MORE, m, message_number(others)) : m;
+	return others ? MESSAGE(FAILED_MORE, m, others) : m;
 }

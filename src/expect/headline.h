@@ -1,7 +1,7 @@
 /*
  * headline.h - failed expectations in the user's terms, in order of damage.
  *
- * Pure. Owner: the caller releases messages. Threads: any. Fails: never.
+ * Pure. Threads: any. Fails: never.
  */
 #ifndef EXPECT_HEADLINE_H
 #define EXPECT_HEADLINE_H
@@ -27,7 +27,7 @@ struct message headline_of_failures(const struct verdicts *v, const struct findi
 /* Does that sentence state this failure? */
 bool headline_states(const struct verdicts *v, const struct expect_result *j);
 
-/* `what`, and the phase of the expectation if it has one. Takes `what`. */
+/* `what`, and the phase of the expectation if it has one. */
 struct message message_in_scope(const struct findings *f, struct message what,
 				const struct expect_plan *x);
 

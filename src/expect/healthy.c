@@ -53,19 +53,16 @@ static struct caveat *healthy_doubt(const struct evaluation *j, int64_t limit_ns
 	struct caveat *doubt = evaluation_scope_caveat(j);
 
 	if (!doubt && left.en)
-		doubt = caveat_new(CODE_NOT_RECOVERED_YET,
-				   MESSAGE(HEALTH_NOT_YET, message_copy(&left)));
+		doubt = caveat_new(CODE_NOT_RECOVERED_YET, MESSAGE(HEALTH_NOT_YET, left));
 	if (!doubt && blind.longest)
 		doubt = caveat_new(CODE_NOT_OBSERVED, ailment_sentence(&blind));
 	if (!doubt && gone.longest)
 		doubt = caveat_new(CODE_NOT_RECOVERED_YET,
 				   MESSAGE(HEALTH_WAS_DELETED,
-					   message_of_names(&gone.subjects),
-					   message_number(gone.count)));
+					   message_of_names(&gone.subjects), gone.count));
 	if (!doubt)
 		doubt = healthy_data_doubt(j->f);
 	ailment_release(&gone);
-	message_release(&left);
 	ailment_release(&blind);
 	return doubt ? doubt : evaluation_long_gap_caveat(j, limit_ns);
 }
@@ -123,7 +120,6 @@ void evaluation_leave_out_stranded(struct evaluation *j)
 	    !canary_is_stranded(j->f))
 		return;
 	caveat_free(j->caveat);
-	message_release(&j->observed);
 	j->caveat = NULL;
 	j->observed = MESSAGE_PLAIN(HEALTH_CANARY_OUT);
 	j->verdict = VERDICT_PASS;

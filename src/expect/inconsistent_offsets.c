@@ -21,10 +21,9 @@ static void evaluate_inconsistent_offsets(struct evaluation *j, struct message *
 		j->f, params_text(&j->x->params, "workload", NULL));
 
 	*expected = evaluation_count_expected(j, MSG_EXPECT_INCONSISTENT_OFFSETS);
-	evaluation_add_count(
-		j, own.tally.overwritten,
-		MESSAGE(INCONSISTENT_OFFSETS, message_number(own.tally.overwritten)),
-		inconsistent_offsets_caveat(j, &own));
+	evaluation_add_count(j, own.tally.overwritten,
+			     MESSAGE(INCONSISTENT_OFFSETS, own.tally.overwritten),
+			     inconsistent_offsets_caveat(j, &own));
 }
 
 static const struct field inconsistent_offsets_fields[] = {

@@ -11,8 +11,7 @@ bool isr_is_as_expected(const struct evaluation *j, const struct isr_step *s)
 
 static struct message isr_format_state(const struct isr_step *s)
 {
-	return MESSAGE(ISR_STATE, message_number(s->min_isr), message_number(s->in_sync),
-		       message_number(s->replicas));
+	return MESSAGE(ISR_STATE, s->min_isr, s->in_sync, s->replicas);
 }
 
 static int64_t isr_replicas_needed(const struct evaluation *j, int replication)

@@ -19,9 +19,8 @@ static void evaluate_isr_changes(struct evaluation *j, struct message *expected)
 				     (struct span){j->from_ns, j->to_ns});
 
 	*expected = MESSAGE(EXPECT_ISR_CHANGES, evaluation_limits(j, evaluation_count),
-			    topic ? MESSAGE(ABOUT, message_text(topic))
-				  : message_text(""));
-	evaluation_add_count(j, n, MESSAGE(ISR_CHANGES, message_number(n)),
+			    topic ? MESSAGE(ABOUT, topic) : message_text(""));
+	evaluation_add_count(j, n, MESSAGE(ISR_CHANGES, n),
 			     isr_was_observed(j, topic)
 				     ? evaluation_gap_caveat(j)
 				     : caveat_new(CODE_NOT_OBSERVED,

@@ -8,7 +8,7 @@ static bool lag_is_at_end(const struct evaluation *j)
 	return strcmp(params_text(&j->x->params, "at", "any"), "end") == 0;
 }
 
-/* "2 records behind (ledger)"; takes `amount`. */
+/* "2 records behind (ledger)". */
 static struct message lag_message(const struct evaluation *j, struct message amount,
 				  bool is_records)
 {
@@ -33,16 +33,15 @@ static void lag_check_limit(struct evaluation *j, const struct target *t,
 			j, is_records ? message_number(records) : message_duration(ns),
 			is_records)};
 
-	r.brief = is_records ? MESSAGE(FAILED_LAG_RECORDS, message_text(t->plan->name),
-				       message_number(records))
-			     : MESSAGE(FAILED_LAG_TIME, message_text(t->plan->name),
-				       message_duration(ns));
+	r.brief = is_records
+			  ? MESSAGE(FAILED_LAG_RECORDS, t->plan->name, records)
+			  : MESSAGE(FAILED_LAG_TIME, t->plan->name, message_duration(ns));
 	/* Of producers with `records` or acks=0, only those of the warm-up are known. */
 	if (lag->due == 0 || t->finding->run.due == 0)
-		r.caveat = caveat_new(CODE_NO_DEMAND,
-				      MESSAGE(NO_RECORDS_SCHEDULED,
-					      message_text(params_text(&j->x->params,
-								       "workload", ""))));
+		r.caveat = caveat_new(
+			CODE_NO_DEMAND,
+			MESSAGE(NO_RECORDS_SCHEDULED,
+				params_text(&j->x->params, "workload", "")));
 	if (measured_value_fails(&r)) /* the share of the wait that the limit allows */
 		r.caveat = busy_backlog_caveat(j, t,
 					       (int64_t)((double)ns * r.limit / r.value));

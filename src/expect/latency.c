@@ -32,8 +32,7 @@ static struct caveat *latency_find_unserved(const struct target *t, size_t point
 	    never <= d->hit_by_action + d->due / 2)
 		return NULL;
 	return caveat_new(CODE_THIN_DEMAND,
-			  MESSAGE(MANY_UNSERVED, message_text(t->plan->name),
-				  message_number(never), message_number(d->due)));
+			  MESSAGE(MANY_UNSERVED, t->plan->name, never, d->due));
 }
 
 static void latency_check_limit(struct evaluation *j, const struct target *t,
@@ -50,22 +49,20 @@ static void latency_check_limit(struct evaluation *j, const struct target *t,
 				   .caveat = evaluation_target_caveat(j, t)};
 
 	if (ns < 0) {
-		r.observed = MESSAGE(NONE_SERVED, message_text(t->plan->name));
+		r.observed = MESSAGE(NONE_SERVED, t->plan->name);
 		if (!r.caveat)
-			r.caveat = caveat_new(
-				CODE_NO_DEMAND,
-				MESSAGE(NO_RECORD_SERVED, message_text(t->plan->name)));
+			r.caveat = caveat_new(CODE_NO_DEMAND,
+					      MESSAGE(NO_RECORD_SERVED, t->plan->name));
 		evaluation_add(j, &r);
 		return;
 	}
 	r.bar = latency_error_bar(point, ns);
-	r.brief = MESSAGE(FAILED_LATENCY, message_text(t->plan->name),
-			  latency_point_name(point), message_duration(ns));
+	r.brief = MESSAGE(FAILED_LATENCY, t->plan->name, latency_point_name(point),
+			  message_duration(ns));
 	r.observed = never ? MESSAGE(LATENCY_SEEN_SOME, latency_point_name(point),
-				     message_duration(ns), message_text(t->plan->name),
-				     message_number(never))
+				     message_duration(ns), t->plan->name, never)
 			   : MESSAGE(LATENCY_SEEN, latency_point_name(point),
-				     message_duration(ns), message_text(t->plan->name));
+				     message_duration(ns), t->plan->name);
 	if (measured_value_passes(&r))
 		r.caveat = evaluation_dead_client_caveat(j, t);
 	if (measured_value_passes(&r))
@@ -80,7 +77,7 @@ static void latency_check_limit(struct evaluation *j, const struct target *t,
 
 static void evaluate_latency(struct evaluation *j, struct message *expected)
 {
-	struct message limits = {NULL, NULL, MSG_COUNT};
+	struct message limits = MESSAGE_NONE;
 	struct target t[TARGETS];
 	size_t n = evaluation_targets(j, t, TARGETS);
 

@@ -51,8 +51,7 @@ bool leaders_are_as_expected(const struct evaluation *j, const struct isr_step *
 
 static struct message leaders_format_state(const struct isr_step *s)
 {
-	return MESSAGE(LEADERS_STATE, message_number(s->preferred),
-		       message_number(s->partitions), message_number(s->leaderless));
+	return MESSAGE(LEADERS_STATE, s->preferred, s->partitions, s->leaderless);
 }
 
 static int64_t leaders_replicas_needed(const struct evaluation *j, UNUSED int replication)

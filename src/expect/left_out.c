@@ -12,7 +12,7 @@ static struct message left_out_cause(const struct node *service)
 	size_t len = strlen(text), shown = utf8_skip(text, len, CAUSE_CHARS_MAX);
 
 	if (service->missing_service)
-		return MESSAGE(LEFT_OUT_NEEDS, message_text(service->missing_service));
+		return MESSAGE(LEFT_OUT_NEEDS, service->missing_service);
 	if (service->missing_image)
 		return MESSAGE_PLAIN(LEFT_OUT_IMAGE);
 	if (shown == len)
@@ -46,8 +46,7 @@ struct message left_out_unignored(const struct topology *t, const struct plan *p
 		const struct node *s = &t->aux_services[i];
 
 		if (s->left_out && !plan_ignores(plan, s->name))
-			return MESSAGE(RECOVERED_LEFT_OUT, message_text(s->name),
-				       left_out_cause(s));
+			return MESSAGE(RECOVERED_LEFT_OUT, s->name, left_out_cause(s));
 	}
 	return MESSAGE_NONE;
 }
@@ -66,6 +65,6 @@ struct message may_break_sentence(const struct replacement *r)
 				message_textf("%s (%s)", r->changes[i].subject, lacks));
 	}
 	if (n > CAUSES_SHOWN)
-		all = MESSAGE(REPLACED_MORE, all, message_number(n - CAUSES_SHOWN));
+		all = MESSAGE(REPLACED_MORE, all, n - CAUSES_SHOWN);
 	return n ? MESSAGE(REPLACED_IMPAIRED, all) : all;
 }

@@ -8,8 +8,7 @@ static struct caveat *nonmonotonic_polls_caveat(const struct evaluation *j,
 	struct caveat *caveat = evaluation_scope_caveat(j);
 
 	if (!caveat && undecided)
-		return caveat_new(CODE_READ_BACK,
-				  MESSAGE(POLLS_UNDECIDED, message_number(undecided)));
+		return caveat_new(CODE_READ_BACK, MESSAGE(POLLS_UNDECIDED, undecided));
 	if (!caveat && !has_received)
 		return caveat_new(CODE_HAD_NOTHING_TO_CHECK,
 				  MESSAGE_PLAIN(NO_CONSUMER_SEEN));
@@ -32,7 +31,7 @@ static void evaluate_nonmonotonic_polls(struct evaluation *j, struct message *ex
 		has_received |= w->has_received;
 	}
 	*expected = evaluation_count_expected(j, MSG_EXPECT_NONMONOTONIC_POLLS);
-	evaluation_add_count(j, n, MESSAGE(NONMONOTONIC_POLLS, message_number(n)),
+	evaluation_add_count(j, n, MESSAGE(NONMONOTONIC_POLLS, n),
 			     nonmonotonic_polls_caveat(j, undecided, has_received));
 }
 

@@ -20,11 +20,10 @@ static struct message outage_format_longest(const struct evaluation *j,
 	int64_t start;
 
 	if (!l->window)
-		return MESSAGE(NO_OUTAGE, message_text(t->plan->name));
+		return MESSAGE(NO_OUTAGE, t->plan->name);
 	start = outage_start_ns(&l->window->outage);
 	whole = outage_in_full(j, l);
-	return MESSAGE(OUTAGE, message_outage_part(l, &whole),
-		       message_text(t->plan->name),
+	return MESSAGE(OUTAGE, message_outage_part(l, &whole), t->plan->name,
 		       findings_target(j->f, t->workload, l->window->partition),
 		       evaluation_when(j, start > j->from_ns ? start : j->from_ns));
 }
@@ -41,7 +40,7 @@ static struct caveat *outage_find_sparse_load(const struct evaluation *j,
 			j, t, limit_ns / 4 < DENSE_NS ? limit_ns / 4 : DENSE_NS);
 	if (spacing > DENSE_NS && spacing > limit_ns)
 		return caveat_new(CODE_THIN_DEMAND,
-				  MESSAGE(SPARSE_FOR_LIMIT, message_text(t->plan->name),
+				  MESSAGE(SPARSE_FOR_LIMIT, t->plan->name,
 					  message_duration(spacing)));
 	return NULL;
 }
@@ -79,8 +78,7 @@ static struct caveat *outage_find_unfinished(const struct evaluation *j,
 		if (w->outage.open || end - start > limit_ns ||
 		    (to_ns == j->f->end_ns && evaluation_nodes_down(j, ANY_ROLE, to_ns)))
 			return caveat_new(CODE_PHASE_UNFINISHED,
-					  MESSAGE(OUTAGE_OUTLASTS,
-						  message_text(t->plan->name),
+					  MESSAGE(OUTAGE_OUTLASTS, t->plan->name,
 						  evaluation_when(j, start)));
 	}
 	return NULL;
@@ -154,11 +152,10 @@ static struct caveat *outage_find_hidden_end(const struct evaluation *j,
 			return NULL;
 		hidden_ns = ns_max(hidden_ns, w->hidden_ns);
 	}
-	return hidden_ns
-		       ? caveat_new(CODE_THIN_DEMAND,
-				    MESSAGE(RECOVERY_HIDDEN, message_text(t->plan->name),
-					    message_duration(hidden_ns)))
-		       : NULL;
+	return hidden_ns ? caveat_new(CODE_THIN_DEMAND,
+				      MESSAGE(RECOVERY_HIDDEN, t->plan->name,
+					      message_duration(hidden_ns)))
+			 : NULL;
 }
 
 /* Only the part within a phase is judged. Reports tell the whole outage, by the partition that was out longest. */
@@ -171,8 +168,8 @@ static struct message outage_brief(const struct evaluation *j, const struct targ
 	if (j->x->phase < 0 ||
 	    strcmp(DURATION_TEXT(whole.ns), DURATION_TEXT(l->ns)) == 0 ||
 	    findings_user_wait_ns(j->f, (struct span){j->from_ns, j->to_ns}))
-		return MESSAGE(FAILED_OUTAGE, message_text(t->plan->name), length);
-	return MESSAGE(FAILED_OUTAGE_PART, message_text(t->plan->name),
+		return MESSAGE(FAILED_OUTAGE, t->plan->name, length);
+	return MESSAGE(FAILED_OUTAGE_PART, t->plan->name,
 		       message_outage(whole.ns, whole.bar_ns, OUTAGE_IN_PROSE), length);
 }
 

@@ -46,8 +46,7 @@ static struct caveat *overrule_by_missing_outcomes(const struct overruling *o)
 		if (workload_lacks_outcomes(w, (struct span){j.from_ns, j.to_ns}))
 			return caveat_new(
 				CODE_PHASE_UNFINISHED,
-				MESSAGE(NOTE_UNANSWERED,
-					message_text(j.plan->workloads[i].name),
+				MESSAGE(NOTE_UNANSWERED, j.plan->workloads[i].name,
 					evaluation_when(&j, w->unrecorded.from_ns)));
 	}
 	return NULL;
@@ -130,8 +129,7 @@ static struct caveat *overrule_by_nothing_judged(const struct overruling *o)
 	for (size_t i = 0; i < o->v->len; i++)
 		if (!o->v->expect_result[i].is_idle)
 			return NULL;
-	return caveat_new(CODE_HAD_NOTHING_TO_CHECK,
-			  message_copy(&o->v->expect_result[0].observed));
+	return caveat_new(CODE_HAD_NOTHING_TO_CHECK, o->v->expect_result[0].observed);
 }
 
 static struct caveat *overrule_by_coverage(const struct overruling *o)
@@ -218,9 +216,8 @@ static void overrule_apply(const struct overrule_row *row, struct verdicts *v,
 
 		if (!caveats[i])
 			continue;
-		message_release(&r->why);
 		r->verdict = VERDICT_INCONCLUSIVE;
-		r->why = message_copy(&caveats[i]->text);
+		r->why = caveats[i]->text;
 		r->code = caveats[i]->code;
 		caveat_free(caveats[i]);
 	}

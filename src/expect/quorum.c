@@ -66,7 +66,6 @@ static void evaluate_quorum(struct evaluation *j, struct message *expected)
 		     : MESSAGE_PLAIN(AT_PHASE_END);
 	*expected = present ? MESSAGE(QUORUM_PRESENT, by) : MESSAGE(QUORUM_ABSENT, by);
 	evaluation_since(j, since, &seen);
-	deadline_release(&d);
 }
 
 static const struct field quorum_fields[] = {

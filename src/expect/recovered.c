@@ -64,7 +64,7 @@ static void evaluate_recovered(struct evaluation *j, struct message *expected)
 					       absence_label(p->kind)));
 	}
 	if (!r.observed.en)
-		r.observed = MESSAGE(RECOVERED_ALL, message_number(back));
+		r.observed = MESSAGE(RECOVERED_ALL, back);
 	if (findings_accept_absences(j->f))
 		evaluation_accept(j, &r);
 	if (r.value < 1)
@@ -73,7 +73,6 @@ static void evaluate_recovered(struct evaluation *j, struct message *expected)
 		     recovery_is_left_to_ids(j->f);
 	if (j->is_idle) {
 		caveat_free(r.caveat);
-		message_release(&r.observed);
 		r = (struct measured_value){.at_most = true,
 					    .observed = MESSAGE_PLAIN(RECOVERED_TLS)};
 	}

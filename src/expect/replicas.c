@@ -31,8 +31,8 @@ static struct caveat *replicas_find_caveat(const struct evaluation *j)
 	if (unread)
 		return caveat_new(
 			CODE_NOT_COMPARED,
-			MESSAGE(REPLICAS_UNREAD, message_number(r->unread),
-				message_number(r->len), message_textf("%d", unread->node),
+			MESSAGE(REPLICAS_UNREAD, r->unread, r->len,
+				message_textf("%d", unread->node),
 				message_textf("%s/%d", unread->topic, unread->partition),
 				message_recorded(unread->text ? unread->text : "?")));
 	if (!replicas_have_pair(r))
@@ -47,13 +47,10 @@ static void evaluate_replicas(struct evaluation *j, struct message *expected)
 	struct measured_value reading = {.value = (double)r->differ,
 					 .limit = 0,
 					 .at_most = true,
-					 .observed = MESSAGE(REPLICAS,
-							     message_number(r->same),
-							     message_number(r->len)),
+					 .observed = MESSAGE(REPLICAS, r->same, r->len),
 					 .caveat = replicas_find_caveat(j)};
 
-	reading.brief = MESSAGE(FAILED_REPLICAS, message_number(r->differ),
-				message_number(r->len));
+	reading.brief = MESSAGE(FAILED_REPLICAS, r->differ, r->len);
 	evaluation_add(j, &reading);
 	*expected = MESSAGE_PLAIN(EXPECT_REPLICAS);
 }

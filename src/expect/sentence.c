@@ -48,15 +48,14 @@ static struct message sentence_of_held(const struct verdicts *v)
 	if (!held)
 		m = MESSAGE_PLAIN(ACCEPTED_ONLY);
 	else if (verdicts_count_close(v))
-		m = MESSAGE(SENTENCE_CLOSE, message_number(held),
-			    message_number(verdicts_count_close(v)));
+		m = MESSAGE(SENTENCE_CLOSE, held, verdicts_count_close(v));
 	else if (held < v->len)
-		m = MESSAGE(PAGE_HOLDING, message_number(held));
+		m = MESSAGE(PAGE_HOLDING, held);
 	else if (held == 1)
-		m = MESSAGE(SENTENCE_ONE, message_copy(&v->expect_result[0].observed));
+		m = MESSAGE(SENTENCE_ONE, v->expect_result[0].observed);
 	else
 		m = held == 2 ? MESSAGE_PLAIN(SENTENCE_BOTH)
-			      : MESSAGE(SENTENCE_ALL, message_number(held));
+			      : MESSAGE(SENTENCE_ALL, held);
 	for (size_t i = 0; i < v->len; i++)
 		if (v->expect_result[i].is_idle)
 			message_append(
@@ -68,7 +67,7 @@ static struct message sentence_of_held(const struct verdicts *v)
 /* "up to topic orders; not checked: ...; all 3 expectations hold". Without such a topic, what holds comes first. */
 static struct message sentence_of_pass(const struct verdicts *v, const struct findings *f)
 {
-	struct message m = message_copy(&v->summary.reach);
+	struct message m = v->summary.reach;
 	bool has_boundary = m.en != NULL;
 
 	if (!has_boundary)
@@ -76,7 +75,7 @@ static struct message sentence_of_pass(const struct verdicts *v, const struct fi
 	if (f->health)
 		message_append(&m, "; ", health_turnover_text(f->health));
 	if (v->summary.unchecked.en)
-		message_append(&m, "; ", message_copy(&v->summary.unchecked));
+		message_append(&m, "; ", v->summary.unchecked);
 	if (has_boundary)
 		message_append(&m, "; ", sentence_of_held(v));
 	return m;
@@ -87,8 +86,7 @@ struct message message_unserved(const struct findings *f, int phase,
 {
 	return MESSAGE(
 		UNSERVED_IN, message_phase_name(&f->run->header.plan.phases[phase]),
-		message_copy(&j->expected),
-		message_copy(j->code == CODE_GENERATOR_LAGGED ? &j->why : &j->observed));
+		j->expected, j->code == CODE_GENERATOR_LAGGED ? j->why : j->observed);
 }
 
 /* What was seen instead of a load that is served: the run recorded it as text, of which an expectation that did not
@@ -109,7 +107,6 @@ static struct message overload_message(const struct verdicts *v, const struct fi
 				       message_recorded(f->overloaded + strlen(m.en)));
 			return m;
 		}
-		message_release(&m);
 	}
 	return message_recorded(f->overloaded);
 }
@@ -124,20 +121,18 @@ static struct message sentence_of(struct verdicts *v, const struct findings *f)
 	if (f->overloaded) {
 		v->remark = overload_message(v, f);
 		v->fix = MESSAGE_PLAIN(FIX_OVERLOADED);
-		return MESSAGE(SENTENCE_OVERLOADED,
-			       message_text(code_text(CODE_OVERLOADED)));
+		return MESSAGE(SENTENCE_OVERLOADED, code_text(CODE_OVERLOADED));
 	}
 	if (findings_idle_ns(f)) {
 		v->fix = MESSAGE_PLAIN(FIX_NO_TRAFFIC);
 		return MESSAGE(SENTENCE_NO_TRAFFIC,
 			       message_units("%.0f s", ns_to_s(findings_idle_ns(f))),
-			       message_text(code_text(CODE_NO_TRAFFIC)));
+			       code_text(CODE_NO_TRAFFIC));
 	}
 	if (v->len == 0)
 		return MESSAGE_PLAIN(SENTENCE_NONE);
 	if (v->overall == VERDICT_INCONCLUSIVE)
-		return MESSAGE(SENTENCE_INCONCLUSIVE, message_copy(&j->why),
-			       message_text(code_text(j->code)));
+		return MESSAGE(SENTENCE_INCONCLUSIVE, j->why, code_text(j->code));
 	return sentence_of_pass(v, f);
 }
 
@@ -163,8 +158,7 @@ static void sentence_add_left_out_phases(struct message *sentence,
 	for (size_t i = 0; i < f->run->header.plan.n_phases; i++)
 		n += f->phases[i].ended_by == PHASE_END_LEFT_OUT;
 	if (n)
-		message_append(sentence, "; ",
-			       MESSAGE(SENTENCE_PHASES_LEFT_OUT, message_number(n)));
+		message_append(sentence, "; ", MESSAGE(SENTENCE_PHASES_LEFT_OUT, n));
 }
 
 static size_t findings_count_warnings(const struct findings *f)
@@ -187,8 +181,7 @@ static void sentence_add_checklist(struct message *sentence, const struct findin
 	size_t warnings = findings_count_warnings(f), untried = 0;
 
 	if (warnings)
-		message_append(sentence, "; ",
-			       MESSAGE(SENTENCE_WARNINGS, message_number(warnings)));
+		message_append(sentence, "; ", MESSAGE(SENTENCE_WARNINGS, warnings));
 	if (!a) {
 		sentence_add_left_out_phases(sentence, f);
 		return;
@@ -197,9 +190,8 @@ static void sentence_add_checklist(struct message *sentence, const struct findin
 		untried += a->checklist[i].state == BUG_NOT_TRIED;
 	if (untried)
 		message_append(sentence, "; ",
-			       MESSAGE(SENTENCE_TRIED,
-				       message_number(a->n_checklist - untried),
-				       message_number(a->n_checklist)));
+			       MESSAGE(SENTENCE_TRIED, a->n_checklist - untried,
+				       a->n_checklist));
 }
 
 /* Unless it is the reason of the verdict, or among its causes. */
@@ -210,7 +202,7 @@ static void remark_add_until(struct verdicts *v, const struct findings *f)
 
 	if (caveat && (!j || j->code != CODE_UNTIL_NOT_MET) &&
 	    !summary_states(v, caveat->text.en))
-		message_append(&v->remark, "; ", message_copy(&caveat->text));
+		message_append(&v->remark, "; ", caveat->text);
 	caveat_free(caveat);
 }
 
@@ -225,13 +217,9 @@ void verdicts_add_sentence(struct verdicts *v, const struct findings *f)
 	if (v->overall == VERDICT_PASS && f->run->header.replacement.nodes > 0)
 		message_append(
 			&v->sentence, "; ",
-			MESSAGE(REPLACED_VERDICT,
-				message_number(
-					(uint64_t)f->run->header.replacement.nodes)));
+			MESSAGE(REPLACED_VERDICT, f->run->header.replacement.nodes));
 	sentence_add_left_out(&v->sentence, f);
 	if (f->run->header.repeats > 0)
-		message_append(
-			&v->sentence, "; ",
-			MESSAGE(ATTEMPT,
-				message_number((uint64_t)f->run->header.repeats + 1)));
+		message_append(&v->sentence, "; ",
+			       MESSAGE(ATTEMPT, (uint64_t)f->run->header.repeats + 1));
 }

@@ -1,7 +1,7 @@
 /*
  * sentence.h - the sentence of a verdict, with its remark and its fix.
  *
- * Pure. Owner: the verdicts; the caller releases a returned message. Threads: any. Fails: never.
+ * Pure. Owner: the verdicts. Threads: any. Fails: never.
  */
 #ifndef EXPECT_SENTENCE_H
 #define EXPECT_SENTENCE_H

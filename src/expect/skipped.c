@@ -18,18 +18,17 @@ static struct caveat *skipped_watch_caveat(const struct evaluation *j)
 {
 	for (struct subject s = {0}; subject_next_watched(j->f, &s);)
 		if (s.watch->overtaken > 0)
-			return caveat_new(
-				CODE_NOT_OBSERVED,
-				MESSAGE(MAY_HAVE_SKIPPED, subject_name(j->f, &s),
-					message_number((uint64_t)s.watch->overtaken)));
+			return caveat_new(CODE_NOT_OBSERVED,
+					  MESSAGE(MAY_HAVE_SKIPPED,
+						  subject_name(j->f, &s),
+						  s.watch->overtaken));
 	return NULL;
 }
 
 static struct caveat *skipped_unread_caveat(const struct workload_plan *w,
 					    uint64_t unread)
 {
-	struct message why = MESSAGE(STILL_UNREAD, message_text(w->name),
-				     message_number(unread));
+	struct message why = MESSAGE(STILL_UNREAD, w->name, unread);
 
 	if (strcmp(params_text(&w->config, "auto.offset.reset", ""), "latest") == 0)
 		message_append(&why, "; ", MESSAGE_PLAIN(UNREAD_BY_LATEST));
@@ -70,7 +69,7 @@ static void evaluate_skipped(struct evaluation *j, struct message *expected)
 			    evaluation_has(j, "workload") ? evaluation_subject(j)
 							  : message_text(""));
 	if (n || !users)
-		message_append(&observed, "; ", MESSAGE(SKIPPED, message_number(n)));
+		message_append(&observed, "; ", MESSAGE(SKIPPED, n));
 	evaluation_add_count(j, n + users, observed, skipped_caveat(j));
 	evaluation_leave_out_stranded(j);
 }

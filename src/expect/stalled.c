@@ -190,7 +190,7 @@ static struct caveat *drained_caveat(const struct watch_finding *w, bool is_exce
 	if (w->stopped_program)
 		return is_exceeded ? caveat_new(CODE_NOT_OBSERVED,
 						MESSAGE(WATCH_STOPPED_EARLY,
-							message_text(w->stopped_program)))
+							w->stopped_program))
 				   : NULL;
 	if (w->drained != WATCH_UNKNOWN)
 		return NULL;
@@ -221,12 +221,11 @@ static void group_lag_check(struct evaluation *j, const struct subject *group)
 	bool is_drain = group_lag_is_at_end(j) && j->x->phase < 0;
 	struct span s = {group_lag_is_at_end(j) ? j->to_ns : j->from_ns, j->to_ns};
 	int64_t lag = is_drain ? w->end_lag : watch_lag_within(w, s);
-	struct measured_value r = {.value = (double)lag,
-				   .limit = (double)evaluation_num(j, "records"),
-				   .at_most = true,
-				   .observed = MESSAGE(WATCH_LAG,
-						       subject_name(j->f, group),
-						       message_number((uint64_t)lag))};
+	struct measured_value r = {
+		.value = (double)lag,
+		.limit = (double)evaluation_num(j, "records"),
+		.at_most = true,
+		.observed = MESSAGE(WATCH_LAG, subject_name(j->f, group), lag)};
 
 	r.observed = watch_late_start_message(w, s, r.observed);
 	if (is_drain)

@@ -52,8 +52,8 @@ static struct message topic_state_format(const struct evaluation *j, const struc
 					 const struct steps_rule *rule, const char *topic)
 {
 	if (!s->last)
-		return MESSAGE(NOT_SEEN, message_text(topic));
-	return MESSAGE(TOPIC_STATE, rule->words(s->last), message_text(topic),
+		return MESSAGE(NOT_SEEN, topic);
+	return MESSAGE(TOPIC_STATE, rule->words(s->last), topic,
 		       topic_state_since(j, s->since.certain_ns));
 }
 
@@ -74,8 +74,7 @@ static struct message topic_state_expected(const struct evaluation *j, const cha
 	struct message by = d.given ? MESSAGE(WITHIN, message_duration(d.within_ns))
 				    : MESSAGE_PLAIN(AT_PHASE_END);
 
-	deadline_release(&d);
-	return MESSAGE(EXPECT_IN_PARTITIONS, wanted, message_text(topic), by);
+	return MESSAGE(EXPECT_IN_PARTITIONS, wanted, topic, by);
 }
 
 struct message evaluation_steps(struct evaluation *j, const struct steps_rule *rule,
@@ -90,9 +89,8 @@ struct message evaluation_steps(struct evaluation *j, const struct steps_rule *r
 	int replication;
 
 	if (index == j->plan->n_topics) {
-		evaluation_add_caveat(j,
-				      caveat_new(CODE_NOT_OBSERVED,
-						 MESSAGE(NO_TOPIC, message_text(topic))));
+		evaluation_add_caveat(
+			j, caveat_new(CODE_NOT_OBSERVED, MESSAGE(NO_TOPIC, topic)));
 		return expected;
 	}
 	seen = topic_state_evaluate(j, &j->f->topics[index], rule);

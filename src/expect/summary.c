@@ -52,14 +52,11 @@ static struct cause cause_make(const struct verdicts *v, const struct findings *
 		n = results_count_like(v, j, end);
 		c.count += n;
 		message_append(&c.prevented, ", ",
-			       n > 1 ? message_textf("`%s` (%zu×)", j->expect->kind, n)
-				     : message_textf("`%s`", j->expect->kind));
+			       n > 1 ? MESSAGE_FILL("`{0}` ({1}×)", j->expect->kind, n)
+				     : message_code(j->expect->kind));
 	}
-	if (c.count == 1) {
-		message_release(&c.prevented);
-		c.prevented = message_in_scope(f, message_copy(&first->expected),
-					       first->expect);
-	}
+	if (c.count == 1)
+		c.prevented = message_in_scope(f, first->expected, first->expect);
 	return c;
 }
 
@@ -100,16 +97,9 @@ void summary_make(struct verdicts *v, const struct findings *f)
 void summary_release(struct summary *s)
 {
 	for (size_t i = 0; i < s->n_figures; i++) {
-		message_release(&s->figures[i].what);
-		message_release(&s->figures[i].text);
-		message_release(&s->figures[i].whose);
 	}
-	for (size_t i = 0; i < s->n_causes; i++)
-		message_release(&s->causes[i].prevented);
 	free(s->figures);
 	free(s->causes);
-	message_release(&s->reach);
-	message_release(&s->unchecked);
 	*s = (struct summary){0};
 }
 
@@ -123,10 +113,10 @@ const struct figure *summary_figure(const struct summary *s, enum figure_kind ki
 
 struct message summary_boundary(const struct summary *s)
 {
-	struct message m = message_copy(&s->reach);
+	struct message m = s->reach;
 
 	if (s->unchecked.en)
-		message_append(&m, "; ", message_copy(&s->unchecked));
+		message_append(&m, "; ", s->unchecked);
 	return m;
 }
 
@@ -136,5 +126,4 @@ void summary_list_boundary(const struct summary *s, struct text_list *all)
 
 	if (m.en && !text_list_has(all, m.en))
 		text_list_add(all, m.en);
-	message_release(&m);
 }

@@ -13,7 +13,6 @@
 
 enum { OWNERS_SHOWN = 3 };
 
-/* Takes `why`. */
 static void figure_set_not_recorded(struct figure *x, struct message why)
 {
 	x->state = FIGURE_NOT_RECORDED;
@@ -27,11 +26,8 @@ static void figure_set_not_recorded(struct figure *x, struct message why)
 static void figure_keep_longer(struct figure *x, const struct findings *f,
 			       struct subject_outage o, struct message whose)
 {
-	if ((double)o.ns <= x->value) {
-		message_release(&whose);
+	if ((double)o.ns <= x->value)
 		return;
-	}
-	message_release(&x->whose);
 	message_append(&whose, ", ", message_at(o.from_ns - f->begin_ns));
 	x->whose = o.is_open ? MESSAGE(STORY_TO_THE_END, whose) : whose;
 	x->state = o.is_open ? FIGURE_AT_LEAST : FIGURE_MEASURED;
@@ -93,8 +89,7 @@ static void figure_take_partitions(struct figure *x, const struct findings *f,
 		figure_keep_longer(x, f,
 				   (struct subject_outage){.ns = sum.longest_ns,
 							   .from_ns = sum.from_ns},
-				   MESSAGE(FIGURE_PARTITIONS,
-					   message_number(sum.partitions),
+				   MESSAGE(FIGURE_PARTITIONS, sum.partitions,
 					   message_of_names(&sum.topics),
 					   partition_state_text(state)));
 	text_list_release(&sum.topics);
@@ -180,7 +175,6 @@ static void summary_add_outage(struct verdicts *v, const struct findings *f)
 		!(time_has_decided(v, cluster.value) &&
 		  client_outage_covers((int64_t)cluster.value, (int64_t)client.value));
 	x = is_clients ? client : cluster;
-	message_release(is_clients ? &cluster.whose : &client.whose);
 	if (x.value > 0)
 		x.text = message_outage((int64_t)x.value, (int64_t)x.bar,
 					OUTAGE_WITH_BAR);
@@ -216,12 +210,9 @@ static struct message damage_by_subject(const struct findings *f, enum damage_ki
 								.workloads[s.workload]
 								.acks)));
 		message_append(&all, ", ",
-			       MESSAGE(PAGE_LOST_OF, name, message_number(own),
-				       message_number(s.tally.acked)));
+			       MESSAGE(PAGE_LOST_OF, name, own, s.tally.acked));
 	}
-	return n > OWNERS_SHOWN
-		       ? MESSAGE(STORY_MORE, all, message_number(n - OWNERS_SHOWN))
-		       : all;
+	return n > OWNERS_SHOWN ? MESSAGE(STORY_MORE, all, n - OWNERS_SHOWN) : all;
 }
 
 /* A request that an application has lost need never have been a record. */
@@ -243,8 +234,7 @@ static void figure_add_kafka_kept(struct figure *x, const struct findings *f)
 
 	if (s.tally.acked && !s.tally.lost && !subject_lost_unacknowledged(&s) &&
 	    !subject_doubt_code(f, &s, DAMAGE_LOST))
-		message_append(&x->whose, " · ",
-			       MESSAGE(PAGE_KAFKA_KEPT, message_number(s.tally.acked)));
+		message_append(&x->whose, " · ", MESSAGE(PAGE_KAFKA_KEPT, s.tally.acked));
 }
 
 static struct figure figure_of_damage(const struct findings *f, enum damage_kind kind)
@@ -257,19 +247,16 @@ static struct figure figure_of_damage(const struct findings *f, enum damage_kind
 		.kind = kind == DAMAGE_LOST ? FIGURE_LOST : FIGURE_DUPLICATED,
 		.state = doubt.code ? FIGURE_AT_LEAST : FIGURE_MEASURED,
 		.value = (double)n,
-		.what = message_make(
-			title, (struct message[]){records_owner(f, ALL_SOURCES, NULL),
-						  MESSAGE_NONE})};
+		.what = MESSAGE_OF(title, records_owner(f, ALL_SOURCES, NULL))};
 
 	if (!n && doubt.code) {
 		figure_set_not_recorded(&x, doubt.text);
 		return x;
 	}
-	x.text = doubt.code ? MESSAGE(AT_LEAST, message_number(n)) : message_number(n);
+	x.text = doubt.code ? MESSAGE(AT_LEAST, n) : message_number(n);
 	x.whose = damage_by_subject(f, kind, n > 0);
 	if (title == MSG_PAGE_REQUESTS_LOST)
 		figure_add_kafka_kept(&x, f);
-	message_release(&doubt.text);
 	return x;
 }
 
@@ -298,11 +285,10 @@ static void summary_add_failure(struct summary *s, const struct findings *f,
 		.failure = j,
 		.value = j->value,
 		.bar = j->bar,
-		.what = message_copy(&j->expected),
+		.what = j->expected,
 		.text = failure_value(j),
-		.whose = message_in_scope(
-			f, message_copy(j->brief.en ? &j->brief : &j->observed),
-			j->expect)};
+		.whose = message_in_scope(f, j->brief.en ? j->brief : j->observed,
+					  j->expect)};
 }
 
 static bool figure_comes_before(const struct figure *a, const struct figure *b)

@@ -6,7 +6,7 @@ static struct caveat *survives_caveat(const struct cluster_design *d)
 	struct message all = MESSAGE_NONE;
 
 	for (size_t i = 0; i < d->n_unknown; i++)
-		message_append(&all, "; ", message_copy(&d->unknown[i]));
+		message_append(&all, "; ", d->unknown[i]);
 	return caveat_new(CODE_NOT_OBSERVED, MESSAGE(NOT_CHECKED, all));
 }
 
@@ -19,17 +19,14 @@ static void evaluate_survives(struct evaluation *j, struct message *expected)
 	*expected = MESSAGE_PLAIN(EXPECT_SURVIVES);
 	if (d->n_weaknesses) {
 		r.observed = MESSAGE(DOES_NOT_SURVIVE, cluster_design_mistakes(d));
-		r.brief = MESSAGE(FAILED_DESIGN, message_copy(&d->weaknesses[0].mistake));
+		r.brief = MESSAGE(FAILED_DESIGN, d->weaknesses[0].mistake);
 		if (d->n_weaknesses > 1)
-			r.brief = MESSAGE(STORY_MORE, r.brief,
-					  message_number(d->n_weaknesses - 1));
+			r.brief = MESSAGE(STORY_MORE, r.brief, d->n_weaknesses - 1);
 	} else if (d->n_unknown) {
 		evaluation_add_caveat(j, survives_caveat(d));
 		return;
 	} else {
-		r.observed = MESSAGE(SURVIVES, message_number(d->n_voters),
-				     message_number(d->n_brokers),
-				     message_number(d->n_topics));
+		r.observed = MESSAGE(SURVIVES, d->n_voters, d->n_brokers, d->n_topics);
 		/* The claim is that of a run that took place. */
 		r.caveat = evaluation_scope_caveat(j);
 	}

@@ -37,10 +37,9 @@ static void throughput_check_limit(struct evaluation *j, const struct target *t)
 		r.value = served / seconds;
 		r.bar = 1 / seconds; /* one record more or less */
 	}
-	r.brief = MESSAGE(FAILED_RATE, message_text(t->plan->name),
-			  message_units("%.1f", r.value));
-	r.observed = MESSAGE(RATE, message_units("%.1f", r.value),
-			     message_text(t->plan->name), message_textf("%.0f", served),
+	r.brief = MESSAGE(FAILED_RATE, t->plan->name, message_units("%.1f", r.value));
+	r.observed = MESSAGE(RATE, message_units("%.1f", r.value), t->plan->name,
+			     message_textf("%.0f", served),
 			     message_units("%.1f", seconds));
 	if (measured_value_fails(&r))
 		r.caveat = busy_backlog_caveat(j, t, throughput_slack_ns(j, t, r.limit));

@@ -10,9 +10,8 @@ static struct caveat *vanished_caveat(const struct evaluation *j, const struct t
 	if (caveat)
 		return caveat;
 	if (t->maybe_vanished)
-		return caveat_new(
-			CODE_READ_BACK,
-			MESSAGE(RECEIVED_UNVERIFIED, message_number(t->maybe_vanished)));
+		return caveat_new(CODE_READ_BACK,
+				  MESSAGE(RECEIVED_UNVERIFIED, t->maybe_vanished));
 	caveat = evaluation_scope_caveat(j);
 	if (!caveat && !t->received)
 		return caveat_new(CODE_HAD_NOTHING_TO_CHECK,
@@ -27,8 +26,7 @@ static void evaluate_vanished(struct evaluation *j, struct message *expected)
 
 	*expected = evaluation_count_expected(j, MSG_EXPECT_VANISHED);
 	evaluation_add_count(j, own.tally.vanished,
-			     MESSAGE(VANISHED, message_number(own.tally.vanished),
-				     message_number(own.tally.received)),
+			     MESSAGE(VANISHED, own.tally.vanished, own.tally.received),
 			     vanished_caveat(j, &own.tally));
 }
 

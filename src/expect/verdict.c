@@ -32,8 +32,7 @@ static void evaluate_unknown(struct evaluation *j, struct message *expected)
 {
 	*expected = message_text(j->x->text ? j->x->text : j->x->kind);
 	evaluation_add_caveat(
-		j, caveat_new(CODE_NOT_MEASURED,
-			      MESSAGE(NOT_EVALUATED, message_text(j->x->kind))));
+		j, caveat_new(CODE_NOT_MEASURED, MESSAGE(NOT_EVALUATED, j->x->kind)));
 }
 
 static bool evaluation_failed_early(struct evaluation *j, const struct expect_row *row)
@@ -70,7 +69,7 @@ static void evaluate_expectation(struct expect_result *out, const struct finding
 	out->limit = j.limit;
 	out->is_upper_limit = j.at_most;
 	if (j.caveat) {
-		out->why = message_copy(&j.caveat->text);
+		out->why = j.caveat->text;
 		out->code = j.caveat->code;
 	}
 	caveat_free(j.caveat);
@@ -89,7 +88,6 @@ enum verdict expectation_verdict_of_workload(const struct findings *f,
 			   x->params.item[i].num);
 	params_set(&alone.params, "workload", j.plan->workloads[workload].name, 0);
 	(row ? row->evaluate : evaluate_unknown)(&j, &expected);
-	message_release(&expected);
 	evaluation_release(&j);
 	params_release(&alone.params);
 	return j.any ? j.verdict : VERDICT_INCONCLUSIVE;
@@ -129,10 +127,8 @@ static void result_finish(struct expect_result *r, const struct findings *f)
 {
 	if (r->verdict != VERDICT_PASS)
 		r->is_idle = r->is_accepted = false;
-	if (result_was_not_recorded(r, f)) {
-		message_release(&r->observed);
+	if (result_was_not_recorded(r, f))
 		r->observed = MESSAGE_PLAIN(NOTHING_COUNTS);
-	}
 }
 
 void verdicts_make(struct verdicts *v, const struct findings *f, unsigned rigour)
@@ -184,15 +180,8 @@ const struct expect_result *verdicts_unserved(const struct verdicts *v, int phas
 void verdicts_release(struct verdicts *v)
 {
 	for (size_t i = 0; i < v->len; i++) {
-		message_release(&v->expect_result[i].expected);
-		message_release(&v->expect_result[i].observed);
-		message_release(&v->expect_result[i].why);
-		message_release(&v->expect_result[i].brief);
 	}
 	summary_release(&v->summary);
 	free(v->expect_result);
-	message_release(&v->sentence);
-	message_release(&v->remark);
-	message_release(&v->fix);
 	*v = (struct verdicts){0};
 }

@@ -69,7 +69,7 @@ bool expect_wants_service(const struct expect_plan *x);
  * hold, or which the machine was too slow to judge. NULL: none. */
 const struct expect_result *verdicts_unserved(const struct verdicts *v, int phase);
 
-/* "in 'steady' it expected ..., and observed ...", of what verdicts_unserved() returned. Caller releases. */
+/* "in 'steady' it expected ..., and observed ...", of what verdicts_unserved() returned. */
 struct message message_unserved(const struct findings *f, int phase,
 				const struct expect_result *j);
 

@@ -288,7 +288,6 @@ struct message hunt_failure_sentence(const struct hunt_space *space,
 			  ns_to_s(space->recovery_ns));
 	if (j && !absent.en)
 		message_append(&m, ": ", failure_sentence(f, j));
-	message_release(&absent);
 	return m;
 }
 

@@ -23,7 +23,7 @@ const struct expect_result *hunt_failed_result(const struct findings *f,
 					       const struct verdicts *v,
 					       const struct hunt_failure *wanted);
 
-/* What has failed in a run whose outcome is this failure. Caller releases. */
+/* What has failed in a run whose outcome is this failure. */
 struct message hunt_failure_sentence(const struct hunt_space *space,
 				     const struct findings *f, const struct verdicts *v,
 				     const struct hunt_failure *failure);

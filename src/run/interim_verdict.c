@@ -13,28 +13,27 @@ static char *unserved(const struct findings *f, int phase)
 
 	verdicts_make(&v, f, 0);
 	j = verdicts_unserved(&v, phase);
-	if (j) {
-		struct message m = message_unserved(f, phase, j);
-
-		text = xstrdup(m.en);
-		message_release(&m);
-	}
+	if (j)
+		text = xstrdup(message_unserved(f, phase, j).en);
 	verdicts_release(&v);
 	return text;
 }
 
 char *interim_unserved_text(const char *dir, int phase, struct err *e)
 {
+	struct message_pool pool;
 	struct findings f;
 	struct run run;
 	char *text = NULL;
 
 	if (run_open(&run, dir, e) < 0)
 		return NULL;
+	message_pool_begin(&pool);
 	if (findings_make(&f, &run, e) == 0) {
 		text = unserved(&f, phase);
 		findings_release(&f);
 	}
+	message_pool_end(&pool);
 	run_close(&run);
 	return text;
 }

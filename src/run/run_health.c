@@ -56,7 +56,6 @@ static void running_tell(struct running_scenario *r, struct message m)
 {
 	if (m.en)
 		running_stage(r, "%s", m.en);
-	message_release(&m);
 }
 
 static void running_warn_of_patterns(struct running_scenario *r,
@@ -110,14 +109,16 @@ static bool health_has_restarts(const struct health *h, const char *want,
 static void health_add_trouble(const struct running_scenario *r, const struct health *h,
 			       struct strbuf *seen)
 {
-	struct message m = ailments_text(
-		&(struct episode_filter){h, r->topology, 0, -1,
-					 EPISODES_NEW | EPISODES_OPEN},
-		WEIGHT_DOUBT);
+	struct message_pool pool;
+	struct message m;
 
+	message_pool_begin(&pool);
+	m = ailments_text(&(struct episode_filter){h, r->topology, 0, -1,
+						   EPISODES_NEW | EPISODES_OPEN},
+			  WEIGHT_DOUBT);
 	if (m.en)
 		strbuf_addf(seen, "%s%s", seen->len ? "; " : "", m.en);
-	message_release(&m);
+	message_pool_end(&pool);
 }
 
 bool running_health_holds(struct running_scenario *r, const struct until_plan *u,

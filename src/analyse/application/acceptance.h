@@ -2,7 +2,7 @@
  * acceptance.h - the problems that a scenario accepts, and whether they explain all that went wrong.
  * Rules: docs/reference/verdict-rules.md.
  *
- * Pure. Owner: the caller releases messages; the rest is borrowed from the findings. Threads: any. Fails: never.
+ * Pure. Owner: the findings. Threads: any. Fails: never.
  */
 #ifndef ANALYSE_APPLICATION_ACCEPTANCE_H
 #define ANALYSE_APPLICATION_ACCEPTANCE_H

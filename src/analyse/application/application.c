@@ -85,10 +85,8 @@ struct application_client *application_entry(struct application *a, struct messa
 	struct application_client *c;
 
 	for (size_t i = 0; i < a->n_clients; i++)
-		if (!a->clients[i].seen && strcmp(a->clients[i].name.en, name.en) == 0) {
-			message_release(&name);
+		if (!a->clients[i].seen && strcmp(a->clients[i].name.en, name.en) == 0)
 			return &a->clients[i];
-		}
 	c = GROW(a->clients, a->n_clients);
 	*c = (struct application_client){.name = name, .service = NO_NODE};
 	return c;
@@ -165,10 +163,8 @@ bool findings_have_action(const struct findings *f, unsigned trait)
 void application_add_unseen(struct application *a, struct message what)
 {
 	for (size_t i = 0; i < a->n_unseen; i++)
-		if (strcmp(a->unseen[i].en, what.en) == 0) {
-			message_release(&what);
+		if (strcmp(a->unseen[i].en, what.en) == 0)
 			return;
-		}
 	*GROW(a->unseen, a->n_unseen) = what;
 }
 
@@ -209,11 +205,10 @@ static void application_add_captured(const struct findings *f, struct applicatio
 	if (seen->service)
 		service = topology_any_by_name(&h->topology, seen->service);
 	*GROW(a->clients, a->n_clients) = (struct application_client){
-		.name = message_copy(&seen->name),
+		.name = seen->name,
 		.seen = seen,
 		.comeback = has_left ? COMEBACK_UNKNOWN : COMEBACK_UNTESTED,
-		.doubt = has_left ? MESSAGE(RECOVERED_NEVER_READ,
-					    message_copy(&seen->name))
+		.doubt = has_left ? MESSAGE(RECOVERED_NEVER_READ, seen->name)
 				  : MESSAGE_NONE,
 		.service = service ? service->id : NO_NODE,
 		.program = seen->service || seen->address || seen->program
@@ -232,7 +227,7 @@ static struct message unobserved_clients(const struct capture_findings *all,
 	     c < all->clients + all->n_clients; c++)
 		for (size_t k = 0; !c->is_unjudged && k < c->n_unobserved; k++)
 			n += strcmp(c->unobserved[k].en, what) == 0;
-	return n > 2 ? MESSAGE(APP_CLIENTS, message_number(n)) : message_copy(&one->name);
+	return n > 2 ? MESSAGE(APP_CLIENTS, n) : one->name;
 }
 
 /* A client whose timeouts are longer than every outage has met no error. */
@@ -253,7 +248,7 @@ static void application_add_limits(const struct findings *f, struct application 
 			a, MESSAGE(APP_UNSEEN_LONGER,
 				   message_units("%d s", (int)(longest / NS_PER_S))));
 	for (size_t i = 0; i < f->capture->n_unobserved; i++)
-		application_add_unseen(a, message_copy(&f->capture->unobserved[i]));
+		application_add_unseen(a, f->capture->unobserved[i]);
 	for (size_t i = 0; i < f->capture->n_clients; i++) {
 		const struct captured_client *c = &f->capture->clients[i];
 
@@ -262,7 +257,7 @@ static void application_add_limits(const struct findings *f, struct application 
 				a, MESSAGE(APP_CLIENT,
 					   unobserved_clients(f->capture, c,
 							      c->unobserved[k].en),
-					   message_copy(&c->unobserved[k])));
+					   c->unobserved[k]));
 	}
 }
 
@@ -292,11 +287,11 @@ static void application_add_untried(const struct findings *f, struct application
 
 	if (client_missed_faults(f, a, seen))
 		application_add_unseen(
-			a, MESSAGE(APP_UNSEEN_LATE, message_copy(&seen->name),
+			a, MESSAGE(APP_UNSEEN_LATE, seen->name,
 				   message_at(seen->first_success_ns - f->begin_ns)));
 	if (left->topic && !seen->is_partly_seen)
 		application_add_unseen(
-			a, MESSAGE(APP_UNSEEN_PARTITION, message_copy(&seen->name),
+			a, MESSAGE(APP_UNSEEN_PARTITION, seen->name,
 				   message_textf("%s/%d", left->topic, left->partition),
 				   message_at(left->since_ns - f->begin_ns)));
 }
@@ -352,23 +347,11 @@ void application_release(struct findings *f)
 		struct application_client *c = &a->clients[i];
 
 		for (size_t k = 0; k < c->n_problems; k++) {
-			message_release(&c->problems[k].text);
-			message_release(&c->problems[k].place);
 		}
 		free(c->problems);
-		message_release(&c->name);
-		message_release(&c->doubt);
 	}
-	for (size_t i = 0; i < a->n_unseen; i++)
-		message_release(&a->unseen[i]);
-	for (size_t i = 0; i < a->n_checklist; i++) {
-		message_release(&a->checklist[i].name);
-		message_release(&a->checklist[i].hint);
-		for (size_t k = 0; k < a->checklist[i].n_untried_clients; k++)
-			message_release(&a->checklist[i].untried_clients[k]);
+	for (size_t i = 0; i < a->n_checklist; i++)
 		free(a->checklist[i].untried_clients);
-	}
-	message_release(&a->buffered);
 	free(a->acceptances);
 	free(a->checklist);
 	free(a->clients);

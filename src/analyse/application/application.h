@@ -168,19 +168,18 @@ bool application_explains(const struct findings *f, const struct expect_plan *x)
 /* How long the run waited for traffic in vain, if it ended there without a fault; else 0. */
 int64_t findings_idle_ns(const struct findings *f);
 
-/* "+31.20 s in 'a leader dies'": `what`, and the phase of that instant if it has one. Takes `what`. */
+/* "+31.20 s in 'a leader dies'": `what`, and the phase of that instant if it has one. */
 struct message message_in_phase(const struct findings *f, struct message what,
 				int64_t at_ns);
 
 /* ---- shared by application*.c ---- */
 
-/* The entry of this name without a captured client. Takes `name`. Valid until the next call. */
+/* The entry of this name without a captured client. Valid until the next call. */
 struct application_client *application_entry(struct application *a, struct message name);
-/* Takes `text`. */
 struct client_problem *client_add_problem(struct application_client *c,
 					  enum problem_kind kind, uint64_t count,
 					  struct message text);
-/* Takes `what`; a repetition is left out. */
+/* A repetition is left out. */
 void application_add_unseen(struct application *a, struct message what);
 
 bool client_has_problem(const struct application_client *c, enum problem_kind kind);

@@ -87,11 +87,11 @@ static void workload_judge_buffering(const struct findings *f, size_t workload,
 	if (ids && (losses_outweigh_buffering(f, ids, writer) ||
 		    client_was_killed_in_hang(f, writer)))
 		return;
-	a->buffered = MESSAGE(APP_BUFFERED, message_number(n),
+	a->buffered = MESSAGE(APP_BUFFERED, n,
 			      ids ? MESSAGE_PLAIN(APP_BUFFERED_NOT_KILLED)
 				  : MESSAGE_PLAIN(APP_BUFFERED_NO_IDS));
-	client_add_problem(writer, PROBLEM_UNCHECKED_SEND, 0, message_copy(&a->buffered))
-		->is_risk = true;
+	client_add_problem(writer, PROBLEM_UNCHECKED_SEND, 0, a->buffered)->is_risk =
+		true;
 }
 
 void find_buffered_requests(const struct findings *f, const struct records *records,

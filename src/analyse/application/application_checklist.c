@@ -159,7 +159,6 @@ static enum msg_id trial_of_return(const struct findings *f, const struct applic
 {
 	struct doubt d = findings_comeback_doubt(f);
 
-	message_release(&d.text);
 	for (size_t i = 0; i < a->n_clients; i++)
 		if (a->clients[i].comeback == COMEBACK_NO)
 			return MSG_TRY_UNCLEAR;
@@ -384,8 +383,8 @@ static enum msg_id checklist_try_clients(struct checklist_item *item,
 			continue;
 		first = first == TRIED ? why : first;
 		if (is_any_tried)
-			*GROW(item->untried_clients, item->n_untried_clients) =
-				message_copy(&t->a->clients[i].name);
+			*GROW(item->untried_clients,
+			      item->n_untried_clients) = t->a->clients[i].name;
 	}
 	return first == TRIED && !is_any_tried ? MSG_TRY_UNCLEAR : first;
 }

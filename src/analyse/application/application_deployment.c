@@ -61,8 +61,7 @@ void find_deployment_warnings(const struct findings *f, struct application *a)
 
 		if (t->at[i].kind == EVENT_NOTE && fact_id(x) == FACT_NO_SECOND_INSTANCE)
 			application_add_unseen(
-				a, MESSAGE(DEPLOY_NO_SECOND,
-					   message_text(fact_value(x, "service")),
+				a, MESSAGE(DEPLOY_NO_SECOND, fact_value(x, "service"),
 					   message_recorded(fact_value(x, "why"))));
 	}
 }

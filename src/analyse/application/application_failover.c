@@ -178,7 +178,7 @@ static void client_judge_failover(const struct findings *f, struct application *
 	    !client_exit_in(f, c, (struct span){f->begin_ns, p->end_ns}) &&
 	    client_stalls_in(f, a, c, p, served))
 		client_add_problem(c, PROBLEM_NO_FAILOVER, 0,
-				   MESSAGE(APP_NO_FAILOVER, message_text(down->name),
+				   MESSAGE(APP_NO_FAILOVER, down->name,
 					   message_duration(span_ns(served))));
 }
 

@@ -173,8 +173,7 @@ static void hop_add_unchecked(const struct hop *h, uint64_t n)
 	struct client_problem *p = client_add_problem(
 		topic_users_blamed(h->a, &h->writers, h->w->arrives[h->to].target),
 		PROBLEM_UNCHECKED_SEND, n,
-		MESSAGE(APP_UNCHECKED, message_number(n),
-			arrival_stage_name(h->w, h->to)));
+		MESSAGE(APP_UNCHECKED, n, arrival_stage_name(h->w, h->to)));
 
 	p->has_usual_fix = waits;
 	p->example = hop_lost_example(h, ACTION_REFUSES_WRITES);
@@ -283,13 +282,10 @@ static void hop_add_reader_problem(const struct hop *h, struct application_clien
 
 	if (!n)
 		return;
-	p = client_add_problem(
-		c, kind, n,
-		message_make(text,
-			     (struct message[]){
-				     message_number(n),
-				     arrival_stage_name(h->w, (size_t)h->source),
-				     arrival_stage_name(h->w, h->to), MESSAGE_NONE}));
+	p = client_add_problem(c, kind, n,
+			       MESSAGE_OF(text, n,
+					  arrival_stage_name(h->w, (size_t)h->source),
+					  arrival_stage_name(h->w, h->to)));
 	hop_mark_deployment(h, DAMAGE_LOST, p);
 	p->example = hop_lost_example(
 		h, kind == PROBLEM_SKIPPED ? ACTION_FAILS_DATABASE | ACTION_RUNS_COMMAND
@@ -328,7 +324,7 @@ static void hop_judge_readers(const struct hop *h, const struct captured_client 
 	if (surplus <= doubled)
 		return;
 	p = client_add_problem(c, PROBLEM_REPROCESSED, surplus - doubled,
-			       MESSAGE(APP_REPROCESSED, message_number(surplus - doubled),
+			       MESSAGE(APP_REPROCESSED, surplus - doubled,
 				       arrival_stage_name(h->w, h->to),
 				       arrival_stage_name(h->w, (size_t)h->source)));
 	hop_mark_deployment(h, DAMAGE_DUPLICATED, p);
@@ -374,20 +370,19 @@ static void hop_judge_stage(const struct hop *h)
 	    (parent == FROM_REQUEST || !h->w->arrives[parent].has_identical_copies)) {
 		struct client_problem *p = client_add_problem(
 			u.first ? topic_users_blamed(h->a, &u, s->target)
-				: application_entry(h->a, message_copy(&name)),
-			PROBLEM_COPIES, 0, MESSAGE(APP_COPIES, message_copy(&name)));
+				: application_entry(h->a, name),
+			PROBLEM_COPIES, 0, MESSAGE(APP_COPIES, name));
 
 		p->is_risk = true;
 		p->example = h->ids->stages[h->to].first_repeated;
 	}
 	if (h->ids->stages[h->to].wiped)
 		client_add_problem(
-			application_entry(h->a, s->service ? message_text(s->service)
-							   : message_copy(&name)),
+			application_entry(h->a,
+					  s->service ? message_text(s->service) : name),
 			PROBLEM_WIPED, h->ids->stages[h->to].wiped,
-			MESSAGE(APP_WIPED, message_copy(&name)))
+			MESSAGE(APP_WIPED, name))
 			->example = hop_lost_example(h, 0);
-	message_release(&name);
 }
 
 static void hop_judge(struct hop *h)
@@ -486,7 +481,7 @@ static void ids_judge(const struct findings *f, struct application *a,
 		struct client_problem *p = client_add_problem(
 			application_entry(a, arrival_stage_name(w, w->n_arrives - 1)),
 			PROBLEM_REPROCESSED, ids->redelivered,
-			MESSAGE(APP_REPROCESSED_ALONE, message_number(ids->redelivered)));
+			MESSAGE(APP_REPROCESSED_ALONE, ids->redelivered));
 
 		p->is_risk = true;
 		p->example = stage_duplicated_example(&ids->stages[w->n_arrives - 1]);
@@ -494,7 +489,7 @@ static void ids_judge(const struct findings *f, struct application *a,
 	if (ids->dual_writes) {
 		struct client_problem *p = client_add_problem(
 			path_entry(a, w), PROBLEM_DUAL_WRITE, 0,
-			MESSAGE(APP_DUAL_WRITE, message_number(ids->dual_writes),
+			MESSAGE(APP_DUAL_WRITE, ids->dual_writes,
 				arrival_stage_name(w, ids->dual_write_has),
 				arrival_stage_name(w, ids->dual_write_lacks)));
 

@@ -80,8 +80,7 @@ static struct message reader_poison_text(const struct findings *f,
 		struct message m = MESSAGE(APP_POISON_DIED, exit_message(f, x));
 
 		if (x->cause)
-			message_append(&m, "; ",
-				       MESSAGE(EXIT_CAUSE, message_text(x->cause)));
+			message_append(&m, "; ", MESSAGE(EXIT_CAUSE, x->cause));
 		return m;
 	}
 	if (client_finished_ns(f, c, after) != NEVER)

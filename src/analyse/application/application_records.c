@@ -4,7 +4,7 @@
 #include "analyse/application/arrivals.h"
 #include "analyse/application/subject.h"
 
-/* Only a verification can show that the risk has done no harm. Takes `risk`. */
+/* Only a verification can show that the risk has done no harm. */
 static struct message risk_with_result(const struct findings *f, struct message risk,
 				       enum msg_id harmless)
 {
@@ -26,21 +26,18 @@ static void client_judge_losses(const struct findings *f, struct application_cli
 	if (c->lost_unseen)
 		client_add_problem(c, PROBLEM_ACKS, count,
 				   MESSAGE(APP_PARTLY_CAPTURED,
-					   MESSAGE(APP_ACKS_LOST, message_text(acks),
-						   message_number(lost)),
-					   message_number(c->lost_unseen)));
+					   MESSAGE(APP_ACKS_LOST, acks, lost),
+					   c->lost_unseen));
 	else if (s->acks == USED_ACKS_ALL && lost)
 		client_add_problem(c, PROBLEM_REPLICAS, count,
-				   MESSAGE(APP_LOST_WITH_ALL, message_number(lost)));
+				   MESSAGE(APP_LOST_WITH_ALL, lost));
 	else if (lost)
-		client_add_problem(
-			c, PROBLEM_ACKS, count,
-			MESSAGE(APP_ACKS_LOST, message_text(acks), message_number(lost)));
+		client_add_problem(c, PROBLEM_ACKS, count,
+				   MESSAGE(APP_ACKS_LOST, acks, lost));
 	else if (s->acks & (USED_ACKS_0 | USED_ACKS_1))
-		client_add_problem(
-			c, PROBLEM_ACKS, 0,
-			risk_with_result(f, MESSAGE(APP_ACKS_RISK, message_text(acks)),
-					 MSG_APP_NO_SUCH_LOSS))
+		client_add_problem(c, PROBLEM_ACKS, 0,
+				   risk_with_result(f, MESSAGE(APP_ACKS_RISK, acks),
+						    MSG_APP_NO_SUCH_LOSS))
 			->is_risk = true;
 }
 
@@ -49,11 +46,10 @@ static struct message resent_text(const struct captured_client *s, uint64_t n)
 	struct message m;
 
 	if (s->renumbered && s->renumbered >= n)
-		return MESSAGE(APP_RENUMBERED, message_number(n));
-	m = MESSAGE(APP_RESENT, message_number(n - s->renumbered));
+		return MESSAGE(APP_RENUMBERED, n);
+	m = MESSAGE(APP_RESENT, n - s->renumbered);
 	if (s->renumbered)
-		message_append(&m, "; ",
-			       MESSAGE(APP_RENUMBERED, message_number(s->renumbered)));
+		message_append(&m, "; ", MESSAGE(APP_RENUMBERED, s->renumbered));
 	return m;
 }
 
@@ -61,8 +57,7 @@ struct client_problem *client_add_duplicates(struct application_client *c, uint6
 {
 	if (c->seen->is_idempotent)
 		return client_add_problem(c, PROBLEM_RESENT, n, resent_text(c->seen, n));
-	return client_add_problem(c, PROBLEM_RETRIES, n,
-				  MESSAGE(APP_RETRIES, message_number(n)));
+	return client_add_problem(c, PROBLEM_RETRIES, n, MESSAGE(APP_RETRIES, n));
 }
 
 /* Has the last stage of some ids more of them than it should? */

@@ -48,13 +48,12 @@ static bool client_is_partly_seen(const struct client_case *x)
 
 static struct message say_return_unknown(const struct application_client *c)
 {
-	return MESSAGE(APP_CLIENT, message_copy(&c->name),
-		       MESSAGE_PLAIN(APP_RETURN_UNKNOWN));
+	return MESSAGE(APP_CLIENT, c->name, MESSAGE_PLAIN(APP_RETURN_UNKNOWN));
 }
 
 static struct message say_partly_seen(const struct application_client *c)
 {
-	return MESSAGE(RECOVERED_PARTLY_SEEN, message_copy(&c->name));
+	return MESSAGE(RECOVERED_PARTLY_SEEN, c->name);
 }
 
 static const struct client_rule {
@@ -142,17 +141,12 @@ static void client_excuse(const struct findings *f, struct application_client *c
 	if (!excuse.en)
 		return;
 	for (size_t i = 0; i < c->n_problems; i++)
-		if (problem_anomaly(c->problems[i].kind) == ANOMALY_NO_RECOVERY)
-			message_release(&c->problems[i].text);
-		else
+		if (problem_anomaly(c->problems[i].kind) != ANOMALY_NO_RECOVERY)
 			c->problems[kept++] = c->problems[i];
 	c->is_excused = kept < c->n_problems || c->comeback >= COMEBACK_UNKNOWN;
 	c->n_problems = kept;
-	if (!c->is_excused) {
-		message_release(&excuse);
+	if (!c->is_excused)
 		return;
-	}
-	message_release(&c->doubt);
 	c->doubt = excuse;
 	c->comeback = COMEBACK_UNKNOWN;
 	for (size_t i = 0; i < f->n_watches; i++)

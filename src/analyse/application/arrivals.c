@@ -35,16 +35,15 @@ static struct message stage_default_name(const struct stage_plan *s)
 	struct http_target to = {{0}, 0};
 
 	switch (s->kind) {
-	case STAGE_TOPIC: return MESSAGE(ARRIVAL_TOPIC, message_text(s->target));
-	case STAGE_TABLE: return MESSAGE(ARRIVAL_TABLE, message_text(s->target));
-	case STAGE_LOG: return MESSAGE(ARRIVAL_LOG, message_text(s->target));
+	case STAGE_TOPIC: return MESSAGE(ARRIVAL_TOPIC, s->target);
+	case STAGE_TABLE: return MESSAGE(ARRIVAL_TABLE, s->target);
+	case STAGE_LOG: return MESSAGE(ARRIVAL_LOG, s->target);
 	case STAGE_URL:
 		return MESSAGE(ARRIVAL_URL,
-			       message_text(http_target_parse(s->target, &to) ? "URL"
-									      : to.host));
+			       http_target_parse(s->target, &to) ? "URL" : to.host);
 	case STAGE_COMMAND: break;
 	}
-	return s->service ? MESSAGE(ARRIVAL_COMMAND_IN, message_text(s->service))
+	return s->service ? MESSAGE(ARRIVAL_COMMAND_IN, s->service)
 			  : MESSAGE_PLAIN(ARRIVAL_COMMAND);
 }
 
@@ -60,10 +59,8 @@ struct message arrival_stage_name(const struct workload_plan *w, size_t stage)
 		struct message other = stage_default_name(&w->arrives[i]);
 
 		alike += !w->arrives[i].name && strcmp(other.en, name.en) == 0;
-		message_release(&other);
 	}
-	return alike > 1 ? MESSAGE(ARRIVAL_NUMBERED, name, message_number(stage + 1))
-			 : name;
+	return alike > 1 ? MESSAGE(ARRIVAL_NUMBERED, name, stage + 1) : name;
 }
 
 /* ---- what was recorded ---- */
@@ -329,7 +326,6 @@ void arrivals_release(struct findings *f)
 		free(f->arrivals[i].stages);
 		free(f->arrivals[i].groups);
 		text_list_release(&f->arrivals[i].dead_letter_topics);
-		message_release(&f->arrivals[i].doubt);
 	}
 	free(f->arrivals);
 }

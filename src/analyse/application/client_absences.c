@@ -7,10 +7,8 @@
 
 void client_set_doubt(struct application_client *c, struct message why)
 {
-	if (c->comeback >= COMEBACK_UNKNOWN) {
-		message_release(&why);
+	if (c->comeback >= COMEBACK_UNKNOWN)
 		return;
-	}
 	c->comeback = COMEBACK_UNKNOWN;
 	c->doubt = why;
 }
@@ -18,9 +16,7 @@ void client_set_doubt(struct application_client *c, struct message why)
 static void client_set_gone(struct application_client *c, struct message why)
 {
 	c->comeback = COMEBACK_NO;
-	if (client_has_problem(c, PROBLEM_NEVER_BACK))
-		message_release(&why);
-	else
+	if (!client_has_problem(c, PROBLEM_NEVER_BACK))
 		client_add_problem(c, PROBLEM_NEVER_BACK, 0, why);
 }
 
@@ -169,30 +165,28 @@ static struct message say_consumer_ended(const struct absence_case *x)
 
 static struct message say_finished(const struct absence_case *x)
 {
-	return MESSAGE(RECOVERED_ENDED, message_copy(&x->c->name),
-		       message_when(x->f, x->finished_ns));
+	return MESSAGE(RECOVERED_ENDED, x->c->name, message_when(x->f, x->finished_ns));
 }
 
 static struct message say_may_be_idle(const struct absence_case *x)
 {
-	return MESSAGE(APP_CLIENT, message_copy(&x->c->name),
-		       MESSAGE_PLAIN(APP_RETURN_UNKNOWN));
+	return MESSAGE(APP_CLIENT, x->c->name, MESSAGE_PLAIN(APP_RETURN_UNKNOWN));
 }
 
 static struct message say_too_soon(const struct absence_case *x)
 {
-	return MESSAGE(RECOVERED_TOO_SOON, message_copy(&x->c->name),
+	return MESSAGE(RECOVERED_TOO_SOON, x->c->name,
 		       message_duration(cluster_whole_ns(x->f, x->span)));
 }
 
 static struct message say_kept_out(const struct absence_case *x)
 {
-	return MESSAGE(RECOVERED_KEPT_OUT, message_copy(&x->c->name));
+	return MESSAGE(RECOVERED_KEPT_OUT, x->c->name);
 }
 
 static struct message say_may_wait(const struct absence_case *x)
 {
-	return MESSAGE(RECOVERED_MAY_WAIT, message_copy(&x->c->name));
+	return MESSAGE(RECOVERED_MAY_WAIT, x->c->name);
 }
 
 static struct message say_never_back(const struct absence_case *x)
@@ -200,8 +194,7 @@ static struct message say_never_back(const struct absence_case *x)
 	struct message since = message_when(x->f, x->span.from_ns);
 	struct message whole = message_duration(cluster_whole_ns(x->f, x->span));
 
-	return x->group ? MESSAGE(APP_GROUP_NEVER_BACK, message_text(x->group->name),
-				  since, whole)
+	return x->group ? MESSAGE(APP_GROUP_NEVER_BACK, x->group->name, since, whole)
 			: MESSAGE(APP_NEVER_BACK, since, whole);
 }
 

@@ -107,7 +107,6 @@ void client_judge_bootstrap(const struct findings *f, const struct application *
 		client_add_problem(
 			c, PROBLEM_ONE_BOOTSTRAP, 0,
 			MESSAGE(APP_ONE_BOOTSTRAP,
-				message_text(topology_name(&f->run->header.topology,
-							   x.first->node)),
+				topology_name(&f->run->header.topology, x.first->node),
 				message_duration(span_ns(x.away))));
 }

@@ -123,12 +123,12 @@ static void client_add_exit(const struct findings *f, struct application_client 
 	struct client_problem *p;
 
 	if (end->cause)
-		message_append(&m, "; ", MESSAGE(EXIT_CAUSE, message_text(end->cause)));
+		message_append(&m, "; ", MESSAGE(EXIT_CAUSE, end->cause));
 	if (exit_is_early(&x) && exit_mentions_kafka(end) &&
 	    f->run->header.replacement.nodes)
 		message_append(&m, "; ", MESSAGE_PLAIN(APP_EXIT_ON_REPLACED));
 	if (row->message != MSG_COUNT)
-		m = message_make(row->message, (struct message[]){m, MESSAGE_NONE});
+		m = MESSAGE_OF(row->message, m);
 	p = client_add_problem(c, row->kind, 0, m);
 	p->is_risk = row->is_risk;
 	p->is_outside_kafka = row->is_outside_kafka;

@@ -20,7 +20,7 @@ int64_t client_successor_ns(const struct application *a,
 /* client_absences.c. `group`: the one whose offsets show the outage; NULL: the capture does. */
 void client_judge_outage(const struct findings *f, struct application_client *c,
 			 const struct outage *o, const struct watch_finding *group);
-/* Takes `why`. An earlier doubt stays, and so does the finding that the client is gone. */
+/* An earlier doubt stays, and so does the finding that the client is gone. */
 void client_set_doubt(struct application_client *c, struct message why);
 
 /* client_bootstrap.c: sets `is_bootstrap_tried`, and adds the problem. */

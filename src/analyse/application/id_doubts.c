@@ -5,10 +5,8 @@
 
 static void lookup_doubt(struct id_lookup *t, enum code code, struct message why)
 {
-	if (t->out->doubt.en) {
-		message_release(&why);
+	if (t->out->doubt.en)
 		return;
-	}
 	t->out->doubt = why;
 	t->out->doubt_code = code;
 }
@@ -73,7 +71,7 @@ static bool empty_table_may_be_outbox(const struct stage_case *x)
 
 static struct message say_not_looked_up(const struct stage_case *x)
 {
-	return MESSAGE(ARRIVAL_NOT_LOOKED_UP, message_text(x->t->plan->name));
+	return MESSAGE(ARRIVAL_NOT_LOOKED_UP, x->t->plan->name);
 }
 
 static struct message say_unread(const struct stage_case *x)
@@ -104,8 +102,8 @@ static struct message stage_content_text(const struct stage_plan *s, int64_t rea
 	if (read <= 0)
 		return MESSAGE_PLAIN(ARRIVAL_IS_EMPTY);
 	return s->kind == STAGE_TOPIC || s->kind == STAGE_TABLE
-		       ? MESSAGE(ARRIVAL_RECORDS_WITHOUT, message_number((uint64_t)read))
-		       : MESSAGE(ARRIVAL_BYTES_WITHOUT, message_number((uint64_t)read));
+		       ? MESSAGE(ARRIVAL_RECORDS_WITHOUT, read)
+		       : MESSAGE(ARRIVAL_BYTES_WITHOUT, read);
 }
 
 static struct message say_none_found(const struct stage_case *x)
@@ -113,8 +111,7 @@ static struct message say_none_found(const struct stage_case *x)
 	const struct workload_plan *w = x->t->plan;
 
 	return MESSAGE(
-		ARRIVAL_NONE_FOUND, message_text(w->name),
-		arrival_stage_name(w, x->stage),
+		ARRIVAL_NONE_FOUND, w->name, arrival_stage_name(w, x->stage),
 		stage_content_text(&w->arrives[x->stage], x->t->events[x->stage]->read));
 }
 
@@ -163,18 +160,15 @@ static void lookup_doubt_stages(struct id_lookup *t)
 		}
 	if (!keeps_any)
 		lookup_doubt(t, CODE_HAD_NOTHING_TO_CHECK,
-			     MESSAGE(ARRIVAL_NONE_KEEPS, message_text(t->plan->name)));
+			     MESSAGE(ARRIVAL_NONE_KEEPS, t->plan->name));
 }
 
 static void lookup_doubt_excuse(struct id_lookup *t)
 {
 	if (t->excuse)
 		lookup_doubt(t, t->excuse->code,
-			     message_make(t->excuse->message,
-					  (struct message[]){
-						  arrival_stage_name(t->plan,
-								     t->excused_stage),
-						  MESSAGE_NONE}));
+			     MESSAGE_OF(t->excuse->message,
+					arrival_stage_name(t->plan, t->excused_stage)));
 }
 
 void lookup_doubts(struct id_lookup *t)
@@ -182,14 +176,12 @@ void lookup_doubts(struct id_lookup *t)
 	const char *name = t->plan->name;
 
 	if (t->out->tally.acked == 0)
-		lookup_doubt(t, CODE_NO_DEMAND,
-			     MESSAGE(ARRIVAL_NONE_ACCEPTED, message_text(name)));
+		lookup_doubt(t, CODE_NO_DEMAND, MESSAGE(ARRIVAL_NONE_ACCEPTED, name));
 	lookup_doubt_stages(t);
 	if (t->unread_beside && t->out->tally.unverified)
 		lookup_doubt(t, CODE_STAGE_UNREAD,
 			     MESSAGE(ARRIVAL_UNREAD,
-				     MESSAGE(ARRIVAL_TOPIC,
-					     message_text(t->unread_beside->topic)),
+				     MESSAGE(ARRIVAL_TOPIC, t->unread_beside->topic),
 				     message_recorded(t->unread_beside->text
 							      ? t->unread_beside->text
 							      : "")));
@@ -202,19 +194,17 @@ void lookup_doubts(struct id_lookup *t)
 					     arrival_stage_name(t->plan, i)));
 	if (t->unproven_topic)
 		lookup_doubt(t, CODE_ROLE_UNKNOWN,
-			     MESSAGE(ARRIVAL_UNPROVEN_LETTERS,
-				     message_text(t->unproven_topic)));
+			     MESSAGE(ARRIVAL_UNPROVEN_LETTERS, t->unproven_topic));
 	if (t->has_unclear_letters)
 		lookup_doubt(t, CODE_STAGE_UNREAD,
 			     MESSAGE_PLAIN(ARRIVAL_UNCLEAR_LETTERS));
 	if (t->out->on_their_way)
 		lookup_doubt(t, CODE_NOT_DRAINED,
-			     MESSAGE(ARRIVAL_ON_THEIR_WAY,
-				     message_number(t->out->on_their_way)));
+			     MESSAGE(ARRIVAL_ON_THEIR_WAY, t->out->on_their_way));
 	if (t->has_old_backlog)
 		lookup_doubt(t, CODE_NOT_DRAINED, MESSAGE_PLAIN(ARRIVAL_OLD_BACKLOG));
 	if (!t->is_drained && t->events[0])
 		lookup_doubt(t, CODE_NOT_DRAINED,
-			     MESSAGE(ARRIVAL_STILL_MOVING, message_text(name),
+			     MESSAGE(ARRIVAL_STILL_MOVING, name,
 				     message_duration(t->events[0]->late_ns)));
 }

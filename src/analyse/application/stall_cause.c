@@ -115,7 +115,7 @@ struct message stall_cause_message(const struct findings *f, const struct stall_
 	struct message m;
 
 	if (c->absent)
-		return MESSAGE(STALL_WITH_PROGRAM, message_text(c->absent),
+		return MESSAGE(STALL_WITH_PROGRAM, c->absent,
 			       message_at(c->absent_ns - f->begin_ns));
 	if (!c->longest)
 		return MESSAGE_NONE;
@@ -123,5 +123,5 @@ struct message stall_cause_message(const struct findings *f, const struct stall_
 		    message_textf("%s/%d", c->longest->topic, c->longest->partition),
 		    partition_state_text(c->longest->state),
 		    message_duration(c->after_ns));
-	return back ? MESSAGE(STALL_UNTIL_RETURN, m, message_text(back->name)) : m;
+	return back ? MESSAGE(STALL_UNTIL_RETURN, m, back->name) : m;
 }

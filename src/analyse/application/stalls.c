@@ -446,5 +446,5 @@ struct message watch_ending_message(const struct watch_finding *w, struct messag
 		id = w->is_group ? MSG_WATCH_GROUP_GONE : MSG_WATCH_TOPIC_GONE;
 	else if (w->unended && w->is_seen_at_end)
 		id = w->is_group ? MSG_WATCH_GROUP_NOT_YET : MSG_WATCH_TOPIC_NOT_YET;
-	return message_make(id, (struct message[]){before, MESSAGE_NONE});
+	return MESSAGE_OF(id, before);
 }

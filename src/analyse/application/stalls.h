@@ -136,13 +136,13 @@ struct message watch_stall_message(const struct findings *f,
 struct message watch_steady_message(const struct watch_finding *w, int64_t most_ns);
 /* Why a group is not measured. */
 struct message watch_unmeasured_message(const struct watch_finding *w);
-/* Takes `before`, and says if a partition was unassigned within `s`. */
+/* After `before` it says if a partition was unassigned within `s`. */
 struct message watch_unassigned_message(const struct watch_finding *w, struct span s,
 					struct message before);
-/* Takes `before`, and says if a part of `s` lies before the group's first member. */
+/* After `before` it says if a part of `s` lies before the group's first member. */
 struct message watch_late_start_message(const struct watch_finding *w, struct span s,
 					struct message before);
-/* Takes `before`, and adds "; it came back" or the like. */
+/* To `before` it adds "; it came back" or the like. */
 struct message watch_ending_message(const struct watch_finding *w, struct message before);
 
 #endif

@@ -156,7 +156,7 @@ struct message subject_name(const struct findings *f, const struct subject *s)
 	if (s->watch)
 		return watch_name(s->watch);
 	if (s->client)
-		return message_copy(&s->client->name);
+		return s->client->name;
 	return s->kind == SUBJECT_CAPTURED
 		       ? MESSAGE_PLAIN(CAPTURED_SUBJECT)
 		       : message_text(f->run->header.plan.workloads[s->workload].name);

@@ -3,7 +3,7 @@
  *
  * A subject is a view of the findings. Ledgers, ids, the capture and the offsets of groups each fill what they know.
  * Expectations, advice and reports get to these sources only through a subject; `make layers` checks that.
- * Pure. Owner: the caller releases messages; the rest is borrowed from the findings. Threads: any. Fails: never.
+ * Pure. Owner: the findings. Threads: any. Fails: never.
  */
 #ifndef ANALYSE_APPLICATION_SUBJECT_H
 #define ANALYSE_APPLICATION_SUBJECT_H

@@ -159,17 +159,15 @@ struct doubt findings_comeback_doubt(const struct findings *f)
 		if (s.client->doubt.en)
 			return (struct doubt){s.client->is_excused ? CODE_IMPAIRED
 								   : CODE_NOT_BACK_YET,
-					      message_copy(&s.client->doubt)};
+					      s.client->doubt};
 	/* A client of which nothing was read may be missing from the list. */
 	if (all->n_unobserved)
-		return (struct doubt){CODE_NOT_CAPTURED,
-				      message_copy(&all->unobserved[0])};
+		return (struct doubt){CODE_NOT_CAPTURED, all->unobserved[0]};
 	for (const struct captured_client *c = all->clients;
 	     c && c < all->clients + all->n_clients; c++)
 		if (!c->is_unjudged && c->is_partly_seen)
-			return (struct doubt){
-				CODE_NOT_CAPTURED,
-				MESSAGE(RECOVERED_PARTLY_SEEN, message_copy(&c->name))};
+			return (struct doubt){CODE_NOT_CAPTURED,
+					      MESSAGE(RECOVERED_PARTLY_SEEN, c->name)};
 	return (struct doubt){0};
 }
 

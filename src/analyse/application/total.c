@@ -132,8 +132,7 @@ static struct doubt ledger_doubt(const struct findings *f, const struct tally *t
 	if (kind == DAMAGE_LOST && !t->acked)
 		return (struct doubt){CODE_NO_DEMAND, MESSAGE_PLAIN(NONE_ACKNOWLEDGED)};
 	if (t->unverified)
-		return (struct doubt){CODE_READ_BACK,
-				      MESSAGE(UNVERIFIED, message_number(t->unverified))};
+		return (struct doubt){CODE_READ_BACK, MESSAGE(UNVERIFIED, t->unverified)};
 	if (!f->settled)
 		return (struct doubt){CODE_READ_BACK, MESSAGE_PLAIN(READ_BACK_MISSING)};
 	return (struct doubt){0};
@@ -164,7 +163,7 @@ static struct doubt capture_doubt(const struct capture_findings *all,
 							: &all->duplicated_doubt;
 
 	if (why->en)
-		return (struct doubt){CODE_NOT_CAPTURED, message_copy(why)};
+		return (struct doubt){CODE_NOT_CAPTURED, *why};
 	if (kind == DAMAGE_LOST && !all->total.acked)
 		return (struct doubt){CODE_NO_DEMAND, MESSAGE_PLAIN(NONE_ACKNOWLEDGED)};
 	return (struct doubt){0};
@@ -195,7 +194,7 @@ struct doubt subject_doubt(const struct findings *f, const struct subject *s,
 		return ledger_doubt(f, &s->tally, kind);
 	if (!s->ids->doubt.en)
 		return (struct doubt){0};
-	return (struct doubt){s->ids->doubt_code, message_copy(&s->ids->doubt)};
+	return (struct doubt){s->ids->doubt_code, s->ids->doubt};
 }
 
 enum code subject_doubt_code(const struct findings *f, const struct subject *s,
@@ -203,7 +202,6 @@ enum code subject_doubt_code(const struct findings *f, const struct subject *s,
 {
 	struct doubt d = subject_doubt(f, s, kind);
 
-	message_release(&d.text);
 	return d.code;
 }
 

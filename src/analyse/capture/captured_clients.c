@@ -137,8 +137,7 @@ static struct message period_error(const struct captured_run *run,
 {
 	for (const struct capture_note *k = run->files.notes; k < n; k++)
 		if (k->kind == NOTED_PERIOD && k->text && strcmp(k->text, n->text) == 0)
-			return MESSAGE(SAME_ERROR_AS,
-				       message_text(captured_node_name(run, k)));
+			return MESSAGE(SAME_ERROR_AS, captured_node_name(run, k));
 	return message_recorded(n->text);
 }
 
@@ -148,7 +147,7 @@ static void captured_read_period(struct captured_run *run, const struct capture_
 	struct capture_findings *out = run->out;
 
 	if (n->text) {
-		capture_add_unobserved(out, MESSAGE(UNSEEN_PERIOD, message_text(node),
+		capture_add_unobserved(out, MESSAGE(UNSEEN_PERIOD, node,
 						    captured_at(run, n->at_ns),
 						    captured_at(run, n->until_ns),
 						    period_error(run, n)));
@@ -159,12 +158,9 @@ static void captured_read_period(struct captured_run *run, const struct capture_
 			       ? -1
 			       : out->dropped + n->value;
 	if (n->value > 0)
-		capture_add_unobserved(out, MESSAGE(UNSEEN_DROPPED,
-						    message_number((uint64_t)n->value),
-						    message_text(node)));
+		capture_add_unobserved(out, MESSAGE(UNSEEN_DROPPED, n->value, node));
 	else if (n->value < 0)
-		capture_add_unobserved(out,
-				       MESSAGE(UNSEEN_DROPS_UNKNOWN, message_text(node)));
+		capture_add_unobserved(out, MESSAGE(UNSEEN_DROPS_UNKNOWN, node));
 }
 
 static void captured_note_corruption(struct captured_run *run,
@@ -177,11 +173,11 @@ static void captured_note_corruption(struct captured_run *run,
 
 	capture_add_unobserved(
 		run->out,
-		MESSAGE(UNSEEN_PERIOD, message_text(node ? node : "?"),
+		MESSAGE(UNSEEN_PERIOD, node ? node : "?",
 			captured_at(run, fault->from_ns),
 			captured_at(run, fault->to_ns == NOT_ENDED ? run->f->end_ns
 								   : fault->to_ns),
-			message_text(a->kind)));
+			a->kind));
 }
 
 /* kchaos itself talks to each broker, so a capture without a packet does not work. */
@@ -201,7 +197,7 @@ static void captured_find_silent_brokers(struct captured_run *run)
 		if (is_open)
 			capture_add_unobserved(
 				run->out,
-				MESSAGE(UNSEEN_PERIOD, message_text(t->nodes[i].name),
+				MESSAGE(UNSEEN_PERIOD, t->nodes[i].name,
 					captured_at(run, run->f->begin_ns),
 					captured_at(run, run->f->end_ns),
 					message_recorded("no packet was seen")));
@@ -231,10 +227,8 @@ static void captured_find_coverage(struct captured_run *run)
 		captured_find_silent_brokers(run);
 	if (!out->n_unobserved)
 		return;
-	message_release(&out->lost_doubt);
-	message_release(&out->duplicated_doubt);
-	out->lost_doubt = message_copy(&out->unobserved[0]);
-	out->duplicated_doubt = message_copy(&out->unobserved[0]);
+	out->lost_doubt = out->unobserved[0];
+	out->duplicated_doubt = out->unobserved[0];
 	for (struct captured_client *c = out->clients; c < out->clients + out->n_clients;
 	     c++)
 		c->is_lost_open = c->is_duplicated_open = c->is_partly_seen = true;
@@ -313,8 +307,7 @@ static struct message unread_text(const struct captured_run *run,
 	switch (n->value) {
 	case UNREAD_TLS: return MESSAGE_PLAIN(UNSEEN_TLS);
 	case UNREAD_GAP: return MESSAGE(UNSEEN_GAP, captured_at(run, n->at_ns));
-	case UNREAD_VERSION:
-		return MESSAGE(UNSEEN_VERSION, message_text(n->text ? n->text : "?"));
+	case UNREAD_VERSION: return MESSAGE(UNSEEN_VERSION, n->text ? n->text : "?");
 	case UNREAD_LIMIT: return MESSAGE(UNSEEN_LIMIT, captured_at(run, n->at_ns));
 	default: return MESSAGE(UNSEEN_GARBLED, captured_at(run, n->at_ns));
 	}
@@ -389,16 +382,8 @@ int find_captured_clients(struct findings *f, const struct record_query *asked,
 	return rc;
 }
 
-static void messages_free(struct message *all, size_t n)
-{
-	for (size_t i = 0; i < n; i++)
-		message_release(&all[i]);
-	free(all);
-}
-
 static void captured_client_release(struct captured_client *c)
 {
-	message_release(&c->name);
 	free(c->service);
 	free(c->program);
 	free(c->address);
@@ -418,7 +403,7 @@ static void captured_client_release(struct captured_client *c)
 	free(c->pauses);
 	free(c->returns);
 	free(c->damages);
-	messages_free(c->unobserved, c->n_unobserved);
+	free(c->unobserved);
 }
 
 void captured_clients_release(struct findings *f)
@@ -430,9 +415,7 @@ void captured_clients_release(struct findings *f)
 	for (size_t i = 0; i < all->n_clients; i++)
 		captured_client_release(&all->clients[i]);
 	free(all->clients);
-	messages_free(all->unobserved, all->n_unobserved);
-	message_release(&all->lost_doubt);
-	message_release(&all->duplicated_doubt);
+	free(all->unobserved);
 	text_list_release(&all->topics);
 	free(all->traced);
 	free(all);

@@ -300,8 +300,7 @@ static struct message client_name(const struct capture_findings *all,
 	if (!origin)
 		return MESSAGE(CAPTURED_ON_MACHINE, id);
 	if (shares_origin || !known)
-		return MESSAGE(CAPTURED_WITH, message_text(origin), id);
-	message_release(&id);
+		return MESSAGE(CAPTURED_WITH, origin, id);
 	return message_text(origin);
 }
 

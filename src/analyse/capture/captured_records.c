@@ -363,8 +363,7 @@ static struct message not_read_text(const struct sent_batch *b)
 {
 	if (!b->log)
 		return MESSAGE_PLAIN(UNSEEN_NO_READ_BACK);
-	return MESSAGE(UNSEEN_NOT_READ, message_text(b->topic),
-		       message_recorded(b->log->text));
+	return MESSAGE(UNSEEN_NOT_READ, b->topic, message_recorded(b->log->text));
 }
 
 static struct message removed_text(const struct sent_batch *b, uint64_t records)
@@ -394,8 +393,7 @@ static void client_add_doubts(struct captured_run *run, struct captured_client *
 	if (c->records.maybe_duplicated && !client_may_send_again(run->f, c))
 		captured_add_unobserved(
 			run, c, OPEN_DUPLICATED,
-			MESSAGE(UNSEEN_EQUAL,
-				message_number(c->records.maybe_duplicated)));
+			MESSAGE(UNSEEN_EQUAL, c->records.maybe_duplicated));
 }
 
 static int damages_compare(const void *left, const void *right)

@@ -34,8 +34,8 @@ static void captured_set_doubt(struct message *doubt, const struct captured_clie
 {
 	if (doubt->en)
 		return;
-	*doubt = message_copy(&c->name);
-	message_append(doubt, ": ", message_copy(why));
+	*doubt = c->name;
+	message_append(doubt, ": ", *why);
 }
 
 void captured_add_unobserved(struct captured_run *run, struct captured_client *c,
@@ -48,9 +48,7 @@ void captured_add_unobserved(struct captured_run *run, struct captured_client *c
 	if (open & OPEN_DUPLICATED && !c->is_unjudged)
 		captured_set_doubt(&run->out->duplicated_doubt, c, &why);
 	for (size_t i = 0; i < c->n_unobserved; i++)
-		if (c->unobserved[i].id == why.id) {
-			message_release(&why);
+		if (c->unobserved[i].id == why.id)
 			return;
-		}
 	*GROW(c->unobserved, c->n_unobserved) = why;
 }

@@ -65,7 +65,7 @@ bool fault_corrupts_packets(const struct captured_run *run,
 			    const struct observation *fault);
 
 enum open_count { OPEN_LOST = 1, OPEN_DUPLICATED = 2 };
-/* Takes `why`. `open`: the counts that it makes uncertain. */
+/* `open`: the counts that it makes uncertain. */
 void captured_add_unobserved(struct captured_run *run, struct captured_client *c,
 			     unsigned open, struct message why);
 

@@ -116,10 +116,9 @@ struct message ailment_what(const struct ailment *a)
 	if (s == SYMPTOM_QUORUM)
 		return MESSAGE_PLAIN(HEALTH_QUORUM);
 	if (s == SYMPTOM_OFFLINE)
-		return MESSAGE(HEALTH_OFFLINE, message_number(a->count),
-			       message_of_names(&a->subjects));
+		return MESSAGE(HEALTH_OFFLINE, a->count, message_of_names(&a->subjects));
 	if (s == SYMPTOM_UNWRITABLE)
-		return MESSAGE(HEALTH_UNWRITABLE, message_number(a->count),
+		return MESSAGE(HEALTH_UNWRITABLE, a->count,
 			       message_of_names(&a->subjects));
 	if (s == SYMPTOM_COMMITS)
 		return MESSAGE_PLAIN(HEALTH_COMMITS);
@@ -142,8 +141,7 @@ struct message ailment_sentence(const struct ailment *a)
 				   ? MESSAGE(HEALTH_TO_END, ailment_what(a), length)
 				   : MESSAGE(HEALTH_FOR, ailment_what(a), length);
 
-	return *a->longest->error ? MESSAGE(STORY_WHY, m, message_text(a->longest->error))
-				  : m;
+	return *a->longest->error ? MESSAGE(STORY_WHY, m, a->longest->error) : m;
 }
 
 static void ailment_append(struct message *to, const struct episode_filter *which,
@@ -193,17 +191,14 @@ struct message health_fragile_text(const struct health *h, const struct topology
 struct message health_turnover_text(const struct health *h)
 {
 	struct turnover t = health_turnover(h);
-	struct message m = t.restarted ? MESSAGE(HEALTH_RESTARTED,
-						 message_number(t.restarted),
-						 message_number(t.at_start))
-				       : MESSAGE_PLAIN(HEALTH_NO_RESTART);
+	struct message m = t.restarted
+				   ? MESSAGE(HEALTH_RESTARTED, t.restarted, t.at_start)
+				   : MESSAGE_PLAIN(HEALTH_NO_RESTART);
 
 	if (t.joined)
-		message_append(&m, ", ",
-			       MESSAGE(HEALTH_JOINED, message_number(t.joined)));
+		message_append(&m, ", ", MESSAGE(HEALTH_JOINED, t.joined));
 	if (t.removed)
-		message_append(&m, ", ",
-			       MESSAGE(HEALTH_REMOVED, message_number(t.removed)));
+		message_append(&m, ", ", MESSAGE(HEALTH_REMOVED, t.removed));
 	if (health_has(h, SYMPTOM_OLD_BOOTSTRAP))
 		message_append(&m, "; ", MESSAGE_PLAIN(HEALTH_OLD_BOOTSTRAP));
 	return m;

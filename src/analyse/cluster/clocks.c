@@ -80,12 +80,11 @@ struct message clock_caveat(const struct findings *f, int32_t node, int64_t at_n
 	struct message of;
 
 	if (!s.before && !*host)
-		return (struct message){NULL, NULL, MSG_COUNT};
+		return MESSAGE_NONE;
 	if (s.before && ((!*host && !clock_interval_has_offset(&s)) ||
 			 clock_interval_error_ns(&s) <= CLOCK_BEARS_NS))
-		return (struct message){NULL, NULL, MSG_COUNT};
-	of = *host ? MESSAGE(CLOCK_OF_HOST, message_text(host))
-		   : MESSAGE_PLAIN(CLOCK_OF_ENGINE);
+		return MESSAGE_NONE;
+	of = *host ? MESSAGE(CLOCK_OF_HOST, host) : MESSAGE_PLAIN(CLOCK_OF_ENGINE);
 	if (!s.before)
 		return MESSAGE(CLOCK_NOT_MEASURED, of);
 	if (!s.after)

@@ -33,8 +33,7 @@ void find_clocks(struct findings *f);
  * daemon's clock was not measured. */
 int64_t clock_unsure_ns(const struct findings *f, int32_t node, int64_t at_ns);
 
-/* Why times from a node's daemon around `at_ns` are too uncertain for a verdict; none: they are not. Caller
- * releases. */
+/* Why times from a node's daemon around `at_ns` are too uncertain for a verdict; none: they are not. */
 struct message clock_caveat(const struct findings *f, int32_t node, int64_t at_ns);
 
 #endif

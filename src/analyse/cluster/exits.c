@@ -361,7 +361,7 @@ struct message service_excuse(const struct findings *f, int32_t service)
 
 	if (!lacks)
 		return MESSAGE_NONE;
-	return MESSAGE(REPLACED_EXCUSE, message_text(name), message_text(lacks));
+	return MESSAGE(REPLACED_EXCUSE, name, lacks);
 }
 
 struct message exit_message(const struct findings *f, const struct exit_finding *x)

@@ -81,6 +81,5 @@ struct message lapsed_fault_message(const struct findings *f)
 
 	return MESSAGE(FAULT_LAPSED,
 		       name ? message_text(name) : message_textf("%d", f->lapse->node),
-		       message_at(f->lapse->at_ns - f->begin_ns),
-		       message_text(f->lapsed_fault->kind));
+		       message_at(f->lapse->at_ns - f->begin_ns), f->lapsed_fault->kind);
 }

@@ -12,7 +12,7 @@
 /* A step of findings_make(), after the actions were found. Sets f->lapse and f->lapsed_fault. */
 void find_lapsed_fault(struct findings *f);
 
-/* For findings that have one. The caller releases it. */
+/* For findings that have one. */
 struct message lapsed_fault_message(const struct findings *f);
 
 #endif

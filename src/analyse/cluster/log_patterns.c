@@ -260,8 +260,7 @@ void find_log_patterns(struct findings *f)
 	if (!f->run->dir) /* a run that was never on a disk */
 		return;
 	if (run_log_lines(f->run, f->begin_ns, f->end_ns, &lines, &len, &e) < 0) {
-		*GROW(f->notes, f->n_notes) = MESSAGE(NOTE_LOGS_UNREADABLE,
-						      message_text(e.msg));
+		*GROW(f->notes, f->n_notes) = MESSAGE(NOTE_LOGS_UNREADABLE, e.msg);
 		return;
 	}
 	for (size_t i = 0; i < f->run->header.topology.len; i++)

@@ -19,9 +19,6 @@ const char *peculiarity_name(enum peculiarity_kind kind)
 void peculiarity_release(struct peculiarity *p)
 {
 	ids_release(&p->nodes);
-	message_release(&p->text);
-	message_release(&p->evidence);
-	message_release(&p->fix);
 	free(p->set);
 	p->set = NULL;
 }
@@ -36,9 +33,9 @@ void peculiarities_release(struct peculiarities *all)
 
 struct message peculiarity_told(const struct peculiarity *p)
 {
-	struct message m = message_copy(&p->text);
+	struct message m = p->text;
 
-	message_append(&m, ". ", message_copy(&p->evidence));
+	message_append(&m, ". ", p->evidence);
 	return m;
 }
 
@@ -63,10 +60,7 @@ static void peculiarities_add(struct peculiarities *all, const struct findings *
 		peculiarity_release(&p);
 		return;
 	}
-	p.text = message_make(
-		text,
-		(struct message[]){peculiar_names(&f->run->header.topology, &p.nodes),
-				   MESSAGE_NONE});
+	p.text = MESSAGE_OF(text, peculiar_names(&f->run->header.topology, &p.nodes));
 	p.fix = message_make(fix, NULL);
 	*GROW(all->at, all->len) = p;
 }
@@ -83,10 +77,9 @@ static void peculiar_add_stop(struct peculiarity *p, const struct findings *f,
 		return;
 	if (!p->nodes.len) {
 		p->at_ns = killed_ns;
-		p->evidence = MESSAGE(
-			PECULIAR_SIGTERM_SEEN,
-			message_text(topology_name(&f->run->header.topology, node)),
-			message_duration(killed_ns - a->requested_ns));
+		p->evidence = MESSAGE(PECULIAR_SIGTERM_SEEN,
+				      topology_name(&f->run->header.topology, node),
+				      message_duration(killed_ns - a->requested_ns));
 	}
 	ids_add(&p->nodes, node);
 }
@@ -117,11 +110,10 @@ static struct peculiarity peculiarity_of_role(const struct effective_settings *s
 
 	if (!setting)
 		return p;
-	p.text = MESSAGE(PECULIAR_ROLE, message_text(setting),
-			 peculiar_names(t, &p.nodes), message_make(role, NULL));
+	p.text = MESSAGE(PECULIAR_ROLE, setting, peculiar_names(t, &p.nodes),
+			 message_make(role, NULL));
 	p.evidence = MESSAGE(PECULIAR_ROLE_SEEN, message_make(role, NULL));
-	p.fix = MESSAGE(PECULIAR_ROLE_FIX, message_text(setting),
-			message_make(role, NULL));
+	p.fix = MESSAGE(PECULIAR_ROLE_FIX, setting, message_make(role, NULL));
 	if (id == SETTING_UNCLEAN_ELECTION)
 		p.fix = MESSAGE(PECULIAR_UNCLEAN_FIX, p.fix);
 	if (offers_set) {
@@ -310,10 +302,9 @@ static void lookup_count(struct lookup_tally *t, const struct findings *f,
 	if (l->at_ns - tried->at_ns >= t->wait_ns)
 		return;
 	t->wait_ns = l->at_ns - tried->at_ns;
-	message_release(&t->found.evidence);
 	t->found.evidence = MESSAGE(
 		PECULIAR_LOOKUP_SEEN, message_duration(t->wait_ns),
-		message_text(topology_name(&f->run->header.topology, l->node)),
+		topology_name(&f->run->header.topology, l->node),
 		message_textf("%.200s", strstr(l->text, LOOKUP_EXCEPTION) +
 						strlen(LOOKUP_EXCEPTION)));
 }

@@ -29,8 +29,7 @@ struct message active_faults_text(const struct findings *f,
 			active_fault_text(
 				f, &f->actions[faults->at[faults->len - 1 - i].action]));
 	if (faults->len > FAULTS_LISTED)
-		list = MESSAGE(STORY_MORE, list,
-			       message_number(faults->len - FAULTS_LISTED));
+		list = MESSAGE(STORY_MORE, list, faults->len - FAULTS_LISTED);
 	return faults->len ? MESSAGE(ACTIVE_FAULTS, list) : list;
 }
 

@@ -1,7 +1,7 @@
 /*
  * active_faults.h - the list of the faults that were in effect, for what has no known cause.
  *
- * Pure. Owner: the caller releases the message. Threads: any. Fails: never.
+ * Pure. Threads: any. Fails: never.
  */
 #ifndef ANALYSE_COMMON_ACTIVE_FAULTS_H
 #define ANALYSE_COMMON_ACTIVE_FAULTS_H

@@ -28,21 +28,20 @@ static void cover_cluster(const struct findings *f, struct coverage *c)
 		coverage_add(c, COVERED_CLUSTER, NULL, MESSAGE_PLAIN(UNKNOWN_PARTITIONS))
 			->state = COVERAGE_NOT_CHECKED;
 	for (size_t i = 0; i < f->design.n_unknown; i++)
-		coverage_add(c, COVERED_CLUSTER, NULL,
-			     message_copy(&f->design.unknown[i]))
-			->state = COVERAGE_NOT_CHECKED;
+		coverage_add(c, COVERED_CLUSTER, NULL, f->design.unknown[i])->state =
+			COVERAGE_NOT_CHECKED;
 }
 
 static void cover_bug(const struct checklist_item *bug, struct coverage *c)
 {
-	struct coverage_item *x = coverage_add(
-		c, COVERED_BUG, problem_kind_name(bug->kind), message_copy(&bug->name));
+	struct coverage_item *x = coverage_add(c, COVERED_BUG,
+					       problem_kind_name(bug->kind), bug->name);
 	struct message clients = MESSAGE_NONE;
 
 	x->state = bug->hint.en ? COVERAGE_NOT_TRIED : COVERAGE_CHECKED;
-	x->why = message_copy(&bug->hint);
+	x->why = bug->hint;
 	for (size_t i = 0; i < bug->n_untried_clients; i++)
-		message_append(&clients, ", ", message_copy(&bug->untried_clients[i]));
+		message_append(&clients, ", ", bug->untried_clients[i]);
 	if (clients.en)
 		x->what = MESSAGE(UNTRIED_FOR, x->what, clients);
 }
@@ -56,12 +55,11 @@ static void cover_application(const struct application *a, struct coverage *c)
 		enum msg_id id = a->unseen[i].id;
 
 		if (id == MSG_APP_UNSEEN_SLOW || id == MSG_APP_UNSEEN_LONGER)
-			coverage_add(c, COVERED_FAULT, NULL, message_copy(&a->unseen[i]))
-				->state = COVERAGE_NOT_TRIED;
+			coverage_add(c, COVERED_FAULT, NULL, a->unseen[i])->state =
+				COVERAGE_NOT_TRIED;
 		else if (id != MSG_APP_UNSEEN_AFTER && id != MSG_APP_UNSEEN_PHASE)
-			coverage_add(c, COVERED_APPLICATION, NULL,
-				     message_copy(&a->unseen[i]))
-				->state = COVERAGE_NOT_SEEN;
+			coverage_add(c, COVERED_APPLICATION, NULL, a->unseen[i])->state =
+				COVERAGE_NOT_SEEN;
 	}
 }
 
@@ -91,7 +89,7 @@ static struct message phases_left_out_like(const struct findings *f, size_t phas
 			       MESSAGE(QUOTED_PHASE, message_phase_name(&p->phases[i])));
 		n++;
 	}
-	return n ? MESSAGE(LEFT_OUT_PHASES, names, message_number(n)) : names;
+	return n ? MESSAGE(LEFT_OUT_PHASES, names, n) : names;
 }
 
 /* Those of an application are among what it has not seen. */
@@ -119,11 +117,10 @@ static void cover_left_out_services(const struct findings *f, struct coverage *c
 		const struct node *n = &h->topology.aux_services[i];
 
 		if (n->left_out && !plan_ignores(&h->plan, n->name))
-			coverage_leave_out(coverage_add(c, COVERED_APPLICATION, n->name,
-							MESSAGE(COVERED_SERVICE,
-								message_text(n->name))),
-					   MESSAGE_PLAIN(UNCHECKED_NOT_STARTED),
-					   MESSAGE_NONE);
+			coverage_leave_out(
+				coverage_add(c, COVERED_APPLICATION, n->name,
+					     MESSAGE(COVERED_SERVICE, n->name)),
+				MESSAGE_PLAIN(UNCHECKED_NOT_STARTED), MESSAGE_NONE);
 	}
 }
 
@@ -155,12 +152,8 @@ void coverage_release(struct findings *f)
 
 	if (!c)
 		return;
-	for (size_t i = 0; i < c->len; i++) {
+	for (size_t i = 0; i < c->len; i++)
 		free(c->items[i].name);
-		message_release(&c->items[i].what);
-		message_release(&c->items[i].why);
-		message_release(&c->items[i].how);
-	}
 	text_list_release(&c->last_topics);
 	text_list_release(&c->last_logs);
 	free(c->items);
@@ -205,11 +198,10 @@ struct message coverage_what(const struct findings *f, const struct coverage_ite
 	     next < c->items + c->len && coverage_items_are_alike(x, next); next++)
 		text_list_add(&names, next->name);
 	if (!names.len)
-		return message_copy(&x->what);
+		return x->what;
 	m = message_of_names(&names);
-	m = x->what.id == MSG_COVERED_ROWS
-		    ? MESSAGE(COVERED_ROWS, m, message_number(names.len))
-		    : MESSAGE(UNCHECKED_TOPICS, m);
+	m = x->what.id == MSG_COVERED_ROWS ? MESSAGE(COVERED_ROWS, m, names.len)
+					   : MESSAGE(UNCHECKED_TOPICS, m);
 	text_list_release(&names);
 	return m;
 }
@@ -223,10 +215,8 @@ struct message coverage_unchecked(const struct findings *f, size_t most)
 	     (x = coverage_next(f, COVERAGE_NOT_CHECKED, x));) {
 		struct message what = coverage_what(f, x);
 
-		if (!what.en || n++ >= most) {
-			message_release(&what);
+		if (!what.en || n++ >= most)
 			continue;
-		}
 		if (last.en)
 			message_append(&all, ", ", last);
 		last = what;
@@ -234,7 +224,7 @@ struct message coverage_unchecked(const struct findings *f, size_t most)
 	if (n <= most)
 		return all.en ? MESSAGE(COVERAGE_AND, all, last) : last;
 	message_append(&all, ", ", last);
-	return MESSAGE(COVERAGE_MORE, all, message_number(n - most));
+	return MESSAGE(COVERAGE_MORE, all, n - most);
 }
 
 struct message coverage_sentence(const struct findings *f)
@@ -252,11 +242,11 @@ struct message coverage_boundary(const struct findings *f)
 
 	if (c && c->last_topics.len)
 		m = MESSAGE(COVERAGE_UP_TO, message_of_names(&c->last_topics),
-			    message_number(c->last_topics.len));
+			    c->last_topics.len);
 	if (c && c->last_logs.len)
 		message_append(&m, ", ",
 			       MESSAGE(COVERAGE_UP_TO_LOG,
 				       message_of_names(&c->last_logs),
-				       message_number(c->last_logs.len)));
+				       c->last_logs.len));
 	return m;
 }

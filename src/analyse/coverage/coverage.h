@@ -68,7 +68,7 @@ struct message coverage_boundary(const struct findings *f);
 /* Those of the records that kchaos did not write which are in no checked topic. */
 uint64_t unchecked_foreign_records(const struct findings *f);
 
-/* ---- shared by coverage*.c; they take the messages ---- */
+/* ---- shared by coverage*.c ---- */
 
 struct coverage_item *coverage_add(struct coverage *c, enum covered_kind kind,
 				   const char *name, struct message what);

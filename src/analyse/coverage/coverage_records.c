@@ -8,9 +8,8 @@
 static void cover_requests(const struct workload_plan *w,
 			   const struct arrival_finding *ids, struct coverage *c)
 {
-	struct coverage_item *x = coverage_add(
-		c, COVERED_PRODUCER, w->name,
-		MESSAGE(COVERED_REQUESTS, message_text(w->name)));
+	struct coverage_item *x = coverage_add(c, COVERED_PRODUCER, w->name,
+					       MESSAGE(COVERED_REQUESTS, w->name));
 
 	if (!ids) {
 		coverage_leave_out(x, MESSAGE_PLAIN(UNCHECKED_NO_ARRIVES),
@@ -18,26 +17,23 @@ static void cover_requests(const struct workload_plan *w,
 		return;
 	}
 	if (ids->doubt.en)
-		coverage_leave_out(x, message_copy(&ids->doubt), MESSAGE_NONE);
+		coverage_leave_out(x, ids->doubt, MESSAGE_NONE);
 	if (ids->before_start)
 		coverage_leave_out(
 			coverage_add(c, COVERED_PRODUCER, w->name,
-				     MESSAGE(COVERED_EARLY,
-					     message_number(ids->before_start))),
+				     MESSAGE(COVERED_EARLY, ids->before_start)),
 			MESSAGE_PLAIN(UNCHECKED_EARLY), MESSAGE_PLAIN(INCLUDE_EARLY));
 	if (ids->behind_poison)
 		coverage_leave_out(
 			coverage_add(c, COVERED_PRODUCER, w->name,
-				     MESSAGE(COVERED_POISONED,
-					     message_number(ids->behind_poison))),
+				     MESSAGE(COVERED_POISONED, ids->behind_poison)),
 			MESSAGE_PLAIN(UNCHECKED_POISONED),
 			MESSAGE_PLAIN(INCLUDE_POISONED));
 }
 
 static struct coverage_item *coverage_add_producer(struct coverage *c, const char *name)
 {
-	return coverage_add(c, COVERED_PRODUCER, name,
-			    MESSAGE(COVERED_RECORDS, message_text(name)));
+	return coverage_add(c, COVERED_PRODUCER, name, MESSAGE(COVERED_RECORDS, name));
 }
 
 static void cover_workload(const struct findings *f, size_t workload, struct coverage *c)
@@ -76,15 +72,13 @@ static void cover_captured(const struct findings *f, struct coverage *c)
 		if (seen->is_unjudged ||
 		    !(seen->produces || (has_tls && !client_is_likely_kchaos(f, seen))))
 			continue;
-		x = coverage_add(
-			c, COVERED_PRODUCER, seen->name.en,
-			has_tls ? MESSAGE(COVERED_TRAFFIC, message_copy(&seen->name))
-				: MESSAGE(COVERED_RECORDS, message_copy(&seen->name)));
+		x = coverage_add(c, COVERED_PRODUCER, seen->name.en,
+				 has_tls ? MESSAGE(COVERED_TRAFFIC, seen->name)
+					 : MESSAGE(COVERED_RECORDS, seen->name));
 		if (seen->is_lost_open)
 			coverage_leave_out(x,
-					   message_copy(seen->n_unobserved
-								? &seen->unobserved[0]
-								: &all->lost_doubt),
+					   seen->n_unobserved ? seen->unobserved[0]
+							      : all->lost_doubt,
 					   has_tls ? MESSAGE_PLAIN(INCLUDE_PLAINTEXT)
 						   : MESSAGE_NONE);
 	}
@@ -168,15 +162,14 @@ static void coverage_leave_to_capture(const struct findings *f, struct coverage_
 	else
 		coverage_leave_out(x,
 				   f->capture->lost_doubt.en
-					   ? message_copy(&f->capture->lost_doubt)
+					   ? f->capture->lost_doubt
 					   : MESSAGE_PLAIN(TRY_NO_WRITER),
 				   MESSAGE_PLAIN(INCLUDE_IDS));
 }
 
 static struct coverage_item *coverage_add_topic(struct coverage *c, const char *name)
 {
-	return coverage_add(c, COVERED_TOPIC, name,
-			    MESSAGE(UNCHECKED_TOPICS, message_text(name)));
+	return coverage_add(c, COVERED_TOPIC, name, MESSAGE(UNCHECKED_TOPICS, name));
 }
 
 /* Stages have their items already. */
@@ -206,10 +199,9 @@ void cover_topics(const struct findings *f, struct coverage *c)
 
 	cover_checked_topics(f, c);
 	if (foreign)
-		coverage_leave_to_capture(f,
-					  coverage_add(c, COVERED_TOPIC, NULL,
-						       MESSAGE(UNCHECKED_FOREIGN,
-							       message_number(foreign))));
+		coverage_leave_to_capture(
+			f, coverage_add(c, COVERED_TOPIC, NULL,
+					MESSAGE(UNCHECKED_FOREIGN, foreign)));
 	for (size_t i = 0; !f->health && i < others->len; i++)
 		if (!topic_is_checked(f, others->items[i]) &&
 		    topic_may_have_got_records(f, others->items[i]))

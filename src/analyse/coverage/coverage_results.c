@@ -10,7 +10,7 @@ static struct message coverage_how_to_add(const struct findings *f, const char *
 {
 	if (plan_has_table_in(&f->run->header.plan, NULL))
 		return MESSAGE_PLAIN(INCLUDE_STAGE);
-	return service ? MESSAGE(INCLUDE_COMMAND, message_text(service))
+	return service ? MESSAGE(INCLUDE_COMMAND, service)
 		       : MESSAGE_PLAIN(INCLUDE_RESULTS);
 }
 
@@ -27,9 +27,8 @@ static void cover_log(const char *log, struct coverage *c)
 	if (text_list_has(&c->last_logs, log))
 		return;
 	text_list_add(&c->last_logs, log);
-	coverage_add(c, COVERED_APPLICATION, log,
-		     MESSAGE(COVERED_WORK, message_text(log)))
-		->state = COVERAGE_NOT_SEEN;
+	coverage_add(c, COVERED_APPLICATION, log, MESSAGE(COVERED_WORK, log))->state =
+		COVERAGE_NOT_SEEN;
 }
 
 /* Is the log of its service or program a stage in which all lines count? */
@@ -49,8 +48,7 @@ static bool reader_has_whole_log(const struct plan *p, const struct application_
 static void cover_reader(const struct findings *f, const struct application_reader *r,
 			 struct coverage *c)
 {
-	struct message who = r->group ? MESSAGE(COVERED_GROUP, message_text(r->group))
-				      : message_copy(&r->seen->name);
+	struct message who = r->group ? MESSAGE(COVERED_GROUP, r->group) : r->seen->name;
 	struct coverage_item *x = coverage_add(
 		c, COVERED_GROUP, r->group ? r->group : r->seen->name.en,
 		r->only_log && !r->unfollowed ? MESSAGE(COVERED_RECEIPT, who)
@@ -64,21 +62,18 @@ static void cover_reader(const struct findings *f, const struct application_read
 		return;
 	}
 	if (r->is_confused)
-		coverage_leave_out(x,
-				   MESSAGE(UNCHECKED_WHOSE, message_text(r->unfollowed)),
+		coverage_leave_out(x, MESSAGE(UNCHECKED_WHOSE, r->unfollowed),
 				   MESSAGE_PLAIN(INCLUDE_GROUP));
 	else if (r->may_be_bypassed)
-		coverage_leave_out(
-			x, MESSAGE(UNCHECKED_BYPASSED, message_text(r->unfollowed)),
-			reader_has_whole_log(&f->run->header.plan, r)
-				? MESSAGE_PLAIN(INCLUDE_CONTAINS)
-				: MESSAGE_PLAIN(INCLUDE_ORDER));
+		coverage_leave_out(x, MESSAGE(UNCHECKED_BYPASSED, r->unfollowed),
+				   reader_has_whole_log(&f->run->header.plan, r)
+					   ? MESSAGE_PLAIN(INCLUDE_CONTAINS)
+					   : MESSAGE_PLAIN(INCLUDE_ORDER));
 	else if (has_ids)
 		coverage_leave_out(x, MESSAGE_PLAIN(UNCHECKED_NO_RESULTS),
 				   coverage_how_to_add(f, NULL));
 	else
-		coverage_leave_out(x,
-				   MESSAGE(UNCHECKED_NO_IDS, message_text(r->unfollowed)),
+		coverage_leave_out(x, MESSAGE(UNCHECKED_NO_IDS, r->unfollowed),
 				   MESSAGE_PLAIN(INCLUDE_IDS));
 	if (has_ids)
 		coverage_end_at(c, r->unfollowed);
@@ -97,9 +92,8 @@ void cover_readers(const struct findings *f, struct coverage *c)
 		const struct workload_plan *w = &p->workloads[i];
 
 		if (w->kind == WORKLOAD_CONSUME)
-			(void)coverage_add(
-				c, COVERED_GROUP, w->name,
-				MESSAGE(COVERED_RECEIVED, message_text(w->name)));
+			(void)coverage_add(c, COVERED_GROUP, w->name,
+					   MESSAGE(COVERED_RECEIVED, w->name));
 		for (size_t k = 0; k < w->n_arrives; k++)
 			if (w->arrives[k].kind == STAGE_TOPIC && stage_is_last(w, k) &&
 			    !stage_has_log(w, k))
@@ -169,13 +163,12 @@ static bool cover_tables(const struct findings *f, const char *service,
 		is_listed |= fact_id(fact) == FACT_TABLES_LISTED;
 		if ((is_transient || fact_id(fact) == FACT_TABLE_WRITTEN) &&
 		    !plan_reads_store(&f->run->header.plan, service, fact))
-			coverage_leave_out(
-				coverage_add(c, COVERED_STORE, table,
-					     MESSAGE(COVERED_ROWS, message_text(table),
-						     message_number(1))),
-				table_why_unchecked(fact),
-				is_transient ? MESSAGE_PLAIN(INCLUDE_KEEPS)
-					     : coverage_how_to_add(f, service));
+			coverage_leave_out(coverage_add(c, COVERED_STORE, table,
+							MESSAGE(COVERED_ROWS, table, 1)),
+					   table_why_unchecked(fact),
+					   is_transient
+						   ? MESSAGE_PLAIN(INCLUDE_KEEPS)
+						   : coverage_how_to_add(f, service));
 	}
 	return is_listed;
 }
@@ -200,14 +193,12 @@ static void cover_stages(const struct findings *f, const struct arrival_finding 
 			arrival_stage_name(w, i));
 
 		if (!ids->stages[i].is_observed && !ids->stages[i].is_emptied)
-			coverage_leave_out(x, message_copy(&ids->doubt), MESSAGE_NONE);
+			coverage_leave_out(x, ids->doubt, MESSAGE_NONE);
 		if (ids->stages[i].unlogged)
 			coverage_leave_out(
-				coverage_add(
-					c, COVERED_STORE, s->target,
-					MESSAGE(COVERED_UNLOGGED,
-						message_number(ids->stages[i].unlogged),
-						message_text(s->target))),
+				coverage_add(c, COVERED_STORE, s->target,
+					     MESSAGE(COVERED_UNLOGGED,
+						     ids->stages[i].unlogged, s->target)),
 				MESSAGE_PLAIN(UNCHECKED_UNLOGGED),
 				MESSAGE_PLAIN(INCLUDE_UNBUFFERED));
 	}
@@ -227,11 +218,10 @@ void cover_stores(const struct findings *f, struct coverage *c)
 		    cover_tables(f, n->name, c) || !node_is_store(f, n) ||
 		    plan_reads_store(&h->plan, n->name, NULL))
 			continue;
-		coverage_leave_out(
-			coverage_add(c, COVERED_STORE, n->name,
-				     MESSAGE(COVERED_DATA, message_text(n->name))),
-			MESSAGE_PLAIN(UNCHECKED_UNSEARCHED),
-			f->n_arrivals ? coverage_how_to_add(f, n->name)
-				      : MESSAGE_PLAIN(INCLUDE_IDS));
+		coverage_leave_out(coverage_add(c, COVERED_STORE, n->name,
+						MESSAGE(COVERED_DATA, n->name)),
+				   MESSAGE_PLAIN(UNCHECKED_UNSEARCHED),
+				   f->n_arrivals ? coverage_how_to_add(f, n->name)
+						 : MESSAGE_PLAIN(INCLUDE_IDS));
 	}
 }

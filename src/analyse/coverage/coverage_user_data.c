@@ -33,14 +33,11 @@ static void cover_unchecked_entries(const struct findings *f,
 		if (row->kinds >> kind & 1)
 			entries_add_names(f, kind, row->covered == COVERED_GROUP, &names);
 	if (names.len) {
-		struct message what =
-			text_list_has(&names, "*")
-				? MESSAGE_PLAIN(DATA_UNCHECKED_ALL_GROUPS)
-				: message_make(
-					  row->what,
-					  (struct message[]){message_of_names(&names),
-							     message_number(names.len),
-							     MESSAGE_NONE});
+		struct message what = text_list_has(&names, "*")
+					      ? MESSAGE_PLAIN(DATA_UNCHECKED_ALL_GROUPS)
+					      : MESSAGE_OF(row->what,
+							   message_of_names(&names),
+							   names.len);
 
 		coverage_leave_out(coverage_add(c, row->covered, row->name, what),
 				   message_make(row->why, NULL),

@@ -522,12 +522,7 @@ void cluster_design_release(struct cluster_design *d)
 	for (size_t i = 0; i < d->n_weaknesses; i++) {
 		text_list_release(&d->weaknesses[i].topics);
 		text_list_release(&d->weaknesses[i].nodes);
-		message_release(&d->weaknesses[i].mistake);
-		message_release(&d->weaknesses[i].effect);
-		message_release(&d->weaknesses[i].remedy);
 	}
-	for (size_t i = 0; i < d->n_unknown; i++)
-		message_release(&d->unknown[i]);
 	free(d->weaknesses);
 	free(d->unknown);
 	text_list_release(&d->other_topics);

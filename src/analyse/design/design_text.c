@@ -10,11 +10,9 @@ static struct message weakness_topics(const struct weakness *w)
 	struct message all = message_of_names(&w->topics);
 
 	if (w->future & 1U << FUTURE_OFFSETS)
-		message_append(&all, ", ",
-			       MESSAGE(ONCE_CREATED, message_text(OFFSETS_TOPIC)));
+		message_append(&all, ", ", MESSAGE(ONCE_CREATED, OFFSETS_TOPIC));
 	if (w->future & 1U << FUTURE_TRANSACTIONS)
-		message_append(&all, ", ",
-			       MESSAGE(ONCE_CREATED, message_text(TRANSACTIONS_TOPIC)));
+		message_append(&all, ", ", MESSAGE(ONCE_CREATED, TRANSACTIONS_TOPIC));
 	if (w->future & 1U << FUTURE_NEXT)
 		message_append(&all, ", ", MESSAGE_PLAIN(NEW_TOPICS));
 	return all;
@@ -45,8 +43,7 @@ static struct message weakness_mistake(const struct weakness *w)
 	if (w->kind == WEAKNESS_NOT_CREATABLE)
 		needed = MESSAGE(AT_MOST, needed);
 	else if (w->kind == WEAKNESS_REPLICAS && w->min_isr)
-		needed = MESSAGE(WITH_LOWER_MIN_ISR, needed,
-				 message_number((uint64_t)w->needed - 1));
+		needed = MESSAGE(WITH_LOWER_MIN_ISR, needed, (uint64_t)w->needed - 1);
 	setting = message_text(w->setting);
 	if (w->place == PLACE_SCENARIO)
 		setting = MESSAGE(OF_THE_SCENARIO, setting);
@@ -62,9 +59,8 @@ static struct message weakness_effect(const struct weakness *w)
 		return MESSAGE_PLAIN(EFFECT_FEW_BROKERS);
 	if (w->kind == WEAKNESS_NOT_CREATABLE)
 		return MESSAGE_PLAIN(EFFECT_NOT_CREATABLE);
-	return w->replicas == 1
-		       ? MESSAGE_PLAIN(EFFECT_OFFLINE)
-		       : MESSAGE(EFFECT_REFUSES, message_number((uint64_t)w->replicas));
+	return w->replicas == 1 ? MESSAGE_PLAIN(EFFECT_OFFLINE)
+				: MESSAGE(EFFECT_REFUSES, w->replicas);
 }
 
 /* `topic` NULL: the default of all topics. */
@@ -91,9 +87,9 @@ static struct message remedy_on_nodes(const struct weakness *w)
 		return MESSAGE(
 			REMEDY_RUNNING, all,
 			min_isr_command(w, is_inherited ? NULL : TRANSACTIONS_TOPIC));
-	return w->topics.len ? MESSAGE(REMEDY_RUNNING, all,
-				       message_text("kafka-reassign-partitions.sh"))
-			     : all;
+	return w->topics.len
+		       ? MESSAGE(REMEDY_RUNNING, all, "kafka-reassign-partitions.sh")
+		       : all;
 }
 
 static struct message weakness_remedy(const struct weakness *w)
@@ -101,8 +97,7 @@ static struct message weakness_remedy(const struct weakness *w)
 	if (w->kind == WEAKNESS_VOTERS && w->nodes.len)
 		return MESSAGE(REMEDY_NO_VOTER, message_of_names(&w->nodes));
 	if (w->kind == WEAKNESS_VOTERS)
-		return MESSAGE(REMEDY_VOTERS, weakness_needed(w),
-			       message_text(w->setting));
+		return MESSAGE(REMEDY_VOTERS, weakness_needed(w), w->setting);
 	if (w->kind == WEAKNESS_LOST_VOTER)
 		return MESSAGE(REMEDY_LOST_VOTER, message_of_names(&w->nodes));
 	if (w->kind == WEAKNESS_BROKERS)
@@ -131,10 +126,9 @@ struct message cluster_design_mistakes(const struct cluster_design *d)
 	struct message all = MESSAGE_NONE;
 
 	for (size_t i = 0; i < d->n_weaknesses && i < MISTAKES_SHOWN; i++)
-		message_append(&all, "; ", message_copy(&d->weaknesses[i].mistake));
+		message_append(&all, "; ", d->weaknesses[i].mistake);
 	return d->n_weaknesses > MISTAKES_SHOWN
-		       ? MESSAGE(STORY_MORE, all,
-				 message_number(d->n_weaknesses - MISTAKES_SHOWN))
+		       ? MESSAGE(STORY_MORE, all, d->n_weaknesses - MISTAKES_SHOWN)
 		       : all;
 }
 

@@ -35,7 +35,6 @@ char *findings_target_name(const struct findings *f, size_t workload, int32_t pa
 	struct message name = findings_target(f, workload, part);
 	char *text = xstrdup(name.en);
 
-	message_release(&name);
 	return text;
 }
 

@@ -77,8 +77,7 @@ bool client_outage_covers(int64_t client_ns, int64_t cluster_ns)
 struct message partition_sum_text(const struct partition_sum *s,
 				  enum partition_state state, int64_t begin_ns)
 {
-	return MESSAGE(PARTITIONS_OUT, message_number(s->partitions),
-		       partition_state_text(state),
+	return MESSAGE(PARTITIONS_OUT, s->partitions, partition_state_text(state),
 		       message_outage(s->longest_ns, 0, OUTAGE_IN_PROSE),
 		       message_at(s->from_ns - begin_ns), message_of_names(&s->topics));
 }

@@ -35,7 +35,6 @@ struct history_step *history_add(struct history_draft *d, int64_t at_ns,
 
 	if (kind != HISTORY_NOTE && history_count(d, kind) == HISTORY_MOST_OF_KIND) {
 		d->left_out++;
-		message_release(&text);
 		return NULL;
 	}
 	for (s = GROW(d->out.steps, d->out.len); s > d->out.steps && s[-1].at_ns > at_ns;
@@ -73,7 +72,6 @@ void history_add_outcome(struct history_draft *d, const struct produced *row,
 		history_add(d, at_ns, HISTORY_ACKNOWLEDGED, accepted);
 		return;
 	}
-	message_release(&accepted);
 	m = is_rejected ? MESSAGE_PLAIN(HISTORY_REJECTED)
 			: MESSAGE_PLAIN(HISTORY_UNANSWERED);
 	if (row->error)
@@ -119,16 +117,13 @@ struct history history_make(const struct findings *f, struct record_ref ref)
 		history_add_context(&d);
 	if (d.left_out)
 		history_add(&d, HISTORY_AT_END, HISTORY_NOTE,
-			    MESSAGE(HISTORY_LEFT_OUT, message_number(d.left_out)));
+			    MESSAGE(HISTORY_LEFT_OUT, d.left_out));
 	text_list_release(&d.words);
 	return d.out;
 }
 
 void history_release(struct history *h)
 {
-	for (size_t i = 0; i < h->len; i++)
-		message_release(&h->steps[i].text);
-	message_release(&h->title);
 	free(h->steps);
 	free(h->name);
 	*h = (struct history){0};

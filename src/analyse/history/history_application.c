@@ -24,7 +24,7 @@ static void history_add_found(struct history_draft *d, struct message place,
 			      uint32_t count)
 {
 	history_add(d, HISTORY_AT_END, HISTORY_FOUND,
-		    count > 1 ? MESSAGE(HISTORY_FOUND_TIMES, place, message_number(count))
+		    count > 1 ? MESSAGE(HISTORY_FOUND_TIMES, place, count)
 			      : MESSAGE(HISTORY_FOUND_IN, place));
 }
 
@@ -35,10 +35,9 @@ static void history_add_stage(struct history_draft *d, size_t stage, uint32_t co
 	struct message name = arrival_stage_name(d->plan, stage);
 
 	if (count && count < (uint32_t)d->plan->arrives[stage].times)
-		history_add(
-			d, HISTORY_AT_END, HISTORY_MISSING,
-			MESSAGE(HISTORY_TOO_FEW, name, message_number(count),
-				message_number((uint64_t)d->plan->arrives[stage].times)));
+		history_add(d, HISTORY_AT_END, HISTORY_MISSING,
+			    MESSAGE(HISTORY_TOO_FEW, name, count,
+				    d->plan->arrives[stage].times));
 	else if (count)
 		history_add_found(d, name, count);
 	else if (d->plan->arrives[stage].role == STAGE_PASSES_ON)
@@ -77,9 +76,8 @@ static void history_add_stages(struct history_draft *d)
 		const struct event *ev = counts[i] ? history_stage_event(d, i) : NULL;
 
 		if (ev && ev->topic)
-			history_add_found(
-				d, MESSAGE(HISTORY_BESIDE, message_text(ev->topic)),
-				counts[i]);
+			history_add_found(d, MESSAGE(HISTORY_BESIDE, ev->topic),
+					  counts[i]);
 	}
 	if (counts[ARRIVED_UNCOMMITTED])
 		history_add(d, HISTORY_AT_END, HISTORY_UNREAD,
@@ -94,7 +92,7 @@ void history_of_request(struct history_draft *d)
 
 	if (!history_find_row(d, LEDGER_REQUESTS, &row))
 		return;
-	d->out.title = MESSAGE(HISTORY_OF_REQUEST, message_text(d->out.name));
+	d->out.title = MESSAGE(HISTORY_OF_REQUEST, d->out.name);
 	if (row.error == REQUEST_NEVER_SENT) {
 		d->out.under_way = (struct span){row.due_ns, row.due_ns};
 		history_add(d, row.due_ns, HISTORY_REJECTED,
@@ -106,13 +104,11 @@ void history_of_request(struct history_draft *d)
 		message_append(&accepted, ": ",
 			       message_textf("HTTP %lld", (long long)row.offset));
 	if (assigned)
-		message_append(&accepted, ", ",
-			       MESSAGE(HISTORY_ASSIGNED, message_text(assigned)));
+		message_append(&accepted, ", ", MESSAGE(HISTORY_ASSIGNED, assigned));
 	if (assigned && strlen(assigned) >= LONG_ID_LEAST)
 		text_list_add(&d->words, assigned);
 	history_add(d, row.sent_ns, HISTORY_SENT,
-		    MESSAGE(HISTORY_ASKED, message_text(d->plan->name),
-			    message_text(operation_name(d->plan->ask))));
+		    MESSAGE(HISTORY_ASKED, d->plan->name, operation_name(d->plan->ask)));
 	history_add_outcome(d, &row, accepted);
 	history_add_stages(d);
 }
@@ -136,7 +132,7 @@ static void history_add_attempt(struct history_draft *d, const struct traced_sen
 			       s->is_committed ? MESSAGE_PLAIN(HISTORY_COMMITTED)
 					       : MESSAGE_PLAIN(HISTORY_NO_COMMIT));
 	history_add(d, w->sent_ns, HISTORY_SENT,
-		    MESSAGE(HISTORY_SENT, message_copy(&s->client->name),
+		    MESSAGE(HISTORY_SENT, s->client->name,
 			    MESSAGE(HISTORY_ON_NODE,
 				    history_place(s->topic, w->partition, -1),
 				    history_node(d, s->node)),
@@ -174,7 +170,7 @@ void history_of_captured(struct history_draft *d)
 	}
 	if (!first)
 		return;
-	d->out.title = MESSAGE(HISTORY_OF_RECORD, message_text(d->out.name));
+	d->out.title = MESSAGE(HISTORY_OF_RECORD, d->out.name);
 	d->out.under_way.from_ns = first->batch.sent_ns;
 	if (!stored && is_unknown)
 		history_add(d, HISTORY_AT_END, HISTORY_UNVERIFIED,

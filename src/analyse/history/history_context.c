@@ -139,7 +139,7 @@ static void history_add_commits(struct history_draft *d)
 		text_list_add(&told, ev->name);
 		group = watched_shown_name(ev->name);
 		history_add(d, ev->at_ns, HISTORY_COMMITTED,
-			    MESSAGE(HISTORY_GROUP_COMMIT, message_text(group)));
+			    MESSAGE(HISTORY_GROUP_COMMIT, group));
 		free(group);
 	}
 	text_list_release(&told);

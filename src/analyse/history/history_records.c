@@ -30,7 +30,7 @@ static bool history_log_was_read(const struct history_draft *d, int64_t *out_sta
 	return has_any && (d->partition >= 0 || d->run->ended);
 }
 
-/* Takes `detail`, which may be none. */
+/* `detail` may be none. */
 static void history_add_absence(struct history_draft *d, struct message detail)
 {
 	struct message m = history_place(d->plan->topic, d->partition, -1);
@@ -39,9 +39,7 @@ static void history_add_absence(struct history_draft *d, struct message detail)
 
 	m = was_read ? MESSAGE(HISTORY_MISSING, m) : MESSAGE(HISTORY_UNVERIFIED, m);
 	if (start > 0 && start > d->offset)
-		message_append(
-			&m, "; ",
-			MESSAGE(HISTORY_LOG_START, message_number((uint64_t)start)));
+		message_append(&m, "; ", MESSAGE(HISTORY_LOG_START, start));
 	if (topic_retention(d->run, d->plan->topic).is_compacted)
 		message_append(&m, "; ", MESSAGE_PLAIN(HISTORY_COMPACTED));
 	if (detail.en)
@@ -134,10 +132,8 @@ static struct message history_reader(const struct history_draft *d,
 {
 	const struct workload_plan *w = &d->run->header.plan.workloads[l->workload];
 
-	return w->members > 1 || l->member
-		       ? MESSAGE(HISTORY_MEMBER, message_text(w->name),
-				 message_number((uint64_t)l->member))
-		       : message_text(w->name);
+	return w->members > 1 || l->member ? MESSAGE(HISTORY_MEMBER, w->name, l->member)
+					   : message_text(w->name);
 }
 
 /* Returns whether it has received any of the records from `first` to before `next`. For a transaction, only the first one is reported. */
@@ -154,16 +150,14 @@ static bool history_add_receipts(struct history_draft *d, const struct ledger *l
 			continue;
 		has_any = true;
 		if (d->out.ref.kind == REF_TRANSACTION) {
-			history_add(
-				d, row.received_ns, HISTORY_READ,
-				MESSAGE(HISTORY_READ_PART, history_reader(d, l),
-					message_text(
-						workload_reads_committed(
-							&d->run->header.plan
-								 .workloads[l->workload])
-							? "read_committed"
-							: "read_uncommitted"),
-					history_name(d, row.producer, row.seq)));
+			history_add(d, row.received_ns, HISTORY_READ,
+				    MESSAGE(HISTORY_READ_PART, history_reader(d, l),
+					    workload_reads_committed(
+						    &d->run->header.plan
+							     .workloads[l->workload])
+						    ? "read_committed"
+						    : "read_uncommitted",
+					    history_name(d, row.producer, row.seq)));
 			break;
 		}
 		if (history_add(d, row.received_ns, HISTORY_READ,
@@ -196,7 +190,7 @@ static void history_add_readers(struct history_draft *d, uint64_t first, uint64_
 
 		if (!has_read[i] && topic && strcmp(topic, d->plan->topic) == 0)
 			history_add(d, HISTORY_AT_END, HISTORY_UNREAD,
-				    MESSAGE(HISTORY_UNREAD, message_text(w->name)));
+				    MESSAGE(HISTORY_UNREAD, w->name));
 	}
 	free(has_read);
 }
@@ -215,7 +209,7 @@ static void history_add_unfinished(struct history_draft *d)
 			    d->partition &&
 		    strtoll(fact_value(&ev->fact, "offset"), NULL, 10) == d->offset)
 			history_add(d, ev->at_ns, HISTORY_UNREAD,
-				    MESSAGE(HISTORY_UNFINISHED, message_text(w->name)));
+				    MESSAGE(HISTORY_UNFINISHED, w->name));
 	}
 }
 
@@ -242,8 +236,7 @@ static bool history_add_transaction(struct history_draft *d, struct produced *t)
 			message_append(&end, ": ",
 				       message_text(kafka_error_name(t->error)));
 		history_add(d, t->due_ns, HISTORY_TRANSACTION,
-			    MESSAGE(HISTORY_BEGUN, message_number(t->seq),
-				    message_number((uint64_t)t->offset - 1)));
+			    MESSAGE(HISTORY_BEGUN, t->seq, (uint64_t)t->offset - 1));
 		history_add(d, t->sent_ns, HISTORY_TRANSACTION,
 			    MESSAGE_PLAIN(HISTORY_ENDING));
 		history_add(d, t->done_ns, HISTORY_TRANSACTION, end);
@@ -259,7 +252,7 @@ void history_of_transaction(struct history_draft *d)
 
 	if (!history_add_transaction(d, &t))
 		return;
-	d->out.title = MESSAGE(HISTORY_OF_TRANSACTION, message_text(d->out.name));
+	d->out.title = MESSAGE(HISTORY_OF_TRANSACTION, d->out.name);
 	d->out.under_way = (struct span){t.due_ns, ns_max(t.due_ns, t.done_ns)};
 	*GROW(d->words.items,
 	      d->words.len) = workload_transactional_id(&d->run->header.plan, d->plan);
@@ -268,8 +261,7 @@ void history_of_transaction(struct history_draft *d)
 				 (uint64_t)t.offset, &seq);
 	if (n)
 		history_add(d, HISTORY_AT_END, HISTORY_FOUND,
-			    MESSAGE(HISTORY_FOUND_PART, message_number(n),
-				    message_number((uint64_t)t.offset - t.seq),
+			    MESSAGE(HISTORY_FOUND_PART, n, (uint64_t)t.offset - t.seq,
 				    history_name(d, d->out.ref.workload, seq)));
 	else
 		history_add_absence(d, MESSAGE_NONE);
@@ -290,13 +282,12 @@ static void history_add_ranges(struct history_draft *d)
 						   d->out.ref.workload, &outcomes))) {
 		perf_outcome_unpack(&sent, p);
 		if (seq >= sent.from && seq - sent.from < sent.count)
-			history_add_outcome(
-				d,
-				&(struct produced){.sent_ns = NEVER,
-						   .done_ns = NEVER,
-						   .outcome = sent.outcome,
-						   .error = sent.error},
-				MESSAGE(HISTORY_ACKNOWLEDGED, message_text(d->topic)));
+			history_add_outcome(d,
+					    &(struct produced){.sent_ns = NEVER,
+							       .done_ns = NEVER,
+							       .outcome = sent.outcome,
+							       .error = sent.error},
+					    MESSAGE(HISTORY_ACKNOWLEDGED, d->topic));
 	}
 	while ((p = ledger_next_row(d->run, LEDGER_COPIES, ANY_WORKLOAD, &copies))) {
 		perf_copies_unpack(&found, p);
@@ -304,8 +295,7 @@ static void history_add_ranges(struct history_draft *d)
 		    seq - found.from < found.count)
 			history_add(d, HISTORY_AT_END, HISTORY_FOUND,
 				    found.again ? MESSAGE_PLAIN(HISTORY_FOUND_AGAIN)
-						: MESSAGE(HISTORY_FOUND_IN,
-							  message_text(d->topic)));
+						: MESSAGE(HISTORY_FOUND_IN, d->topic));
 	}
 }
 
@@ -322,11 +312,11 @@ static void history_add_sending(struct history_draft *d, struct produced row)
 	*strrchr(text, ':') = '\0';
 	text_list_add(&d->words, text);
 	history_add(d, row.sent_ns, HISTORY_SENT,
-		    MESSAGE(HISTORY_SENT, message_text(d->plan->name),
+		    MESSAGE(HISTORY_SENT, d->plan->name,
 			    history_place(d->topic, row.partition, -1),
-			    message_text(d->plan->acks == ACKS_NONE     ? "0"
-					 : d->plan->acks == ACKS_LEADER ? "1"
-									: "all")));
+			    d->plan->acks == ACKS_NONE     ? "0"
+			    : d->plan->acks == ACKS_LEADER ? "1"
+							   : "all"));
 	if (d->plan->acks == ACKS_NONE && row.outcome == OUTCOME_ACKED)
 		row.outcome = OUTCOME_UNKNOWN;
 	if (history_add_transaction(d, &transaction) &&
@@ -355,7 +345,7 @@ void history_of_record(struct history_draft *d)
 	struct produced row;
 
 	d->topic = d->plan->topic;
-	d->out.title = MESSAGE(HISTORY_OF_RECORD, message_text(d->out.name));
+	d->out.title = MESSAGE(HISTORY_OF_RECORD, d->out.name);
 	if (history_find_row(d, LEDGER_PRODUCED, &row))
 		history_add_sending(d, row);
 	else if (history_has_later_row(d))
@@ -367,6 +357,4 @@ void history_of_record(struct history_draft *d)
 		history_add_readers(d, d->out.ref.number, d->out.ref.number + 1);
 	if (d->out.len && !history_count(d, HISTORY_FOUND))
 		history_add_absence(d, other);
-	else
-		message_release(&other);
 }

@@ -23,7 +23,7 @@ struct history_draft {
 	size_t left_out;
 };
 
-/* Takes `text`. Steps of the same time keep their order. NULL: there are too many of this kind. */
+/* Steps of the same time keep their order. NULL: there are too many of this kind. */
 struct history_step *history_add(struct history_draft *d, int64_t at_ns,
 				 enum history_kind kind, struct message text);
 size_t history_count(const struct history_draft *d, enum history_kind kind);
@@ -31,7 +31,7 @@ size_t history_count(const struct history_draft *d, enum history_kind kind);
 /* "orders/1", or with an offset "orders/1@305". */
 struct message history_place(const char *topic, int32_t partition, int64_t offset);
 struct message history_node(const struct history_draft *d, int32_t id);
-/* The response to a record or request; `accepted` is taken. */
+/* The response to a record or request; */
 void history_add_outcome(struct history_draft *d, const struct produced *row,
 			 struct message accepted);
 /* False: the ledgers of that kind have no row of it. */

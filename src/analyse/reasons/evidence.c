@@ -17,9 +17,7 @@ static bool evidence_has_text(const struct outage_reason *why, const char *text)
 
 void evidence_append(const struct evidence_writer *w, struct message m)
 {
-	if (evidence_has_text(w->out, m.en))
-		message_release(&m);
-	else
+	if (!evidence_has_text(w->out, m.en))
 		*GROW(w->out->evidence, w->out->n_evidence) = m;
 }
 
@@ -45,8 +43,8 @@ struct message evidence_dead_node(const struct evidence_writer *w, int32_t id,
 	if (!x)
 		return evidence_node(w, id);
 	if (x->by)
-		return MESSAGE(NODE_AFTER_ACTION, evidence_node(w, id),
-			       message_text(x->by), evidence_time(w, x->from_ns));
+		return MESSAGE(NODE_AFTER_ACTION, evidence_node(w, id), x->by,
+			       evidence_time(w, x->from_ns));
 	return MESSAGE(NODE_UNRESPONSIVE, evidence_node(w, id),
 		       evidence_time(w, x->from_ns));
 }
@@ -94,9 +92,8 @@ static void evidence_count_voters(const struct findings *f, int64_t at_ns,
 
 	if (running < quorum_majority(voters))
 		message_append(fact, "; ",
-			       MESSAGE(TOO_FEW_VOTERS, message_number(running),
-				       message_number(voters),
-				       message_number(quorum_majority(voters))));
+			       MESSAGE(TOO_FEW_VOTERS, running, voters,
+				       quorum_majority(voters)));
 }
 
 static void evidence_append_no_quorum(const struct evidence_writer *w,
@@ -124,7 +121,7 @@ struct message evidence_action(const struct evidence_writer *w, struct message s
 {
 	const struct action_finding *a = &w->reason_ctx->f->actions[action];
 
-	return MESSAGE(NODE_AFTER_ACTION, subject, message_text(a->kind),
+	return MESSAGE(NODE_AFTER_ACTION, subject, a->kind,
 		       evidence_time(w, a->requested_ns));
 }
 
@@ -148,18 +145,18 @@ static void evidence_append_exit(const struct evidence_writer *w,
 				      evidence_time(w, x->from_ns));
 
 	if (x->number >= 0)
-		fact = MESSAGE(WITH_EXIT_CODE, fact, message_number((uint64_t)x->number));
+		fact = MESSAGE(WITH_EXIT_CODE, fact, x->number);
 	evidence_append(w, fact);
 	if (x->text)
-		evidence_append(w, MESSAGE(NODE_LOGGED, evidence_node(w, x->node),
-					   message_text(x->text)));
+		evidence_append(w,
+				MESSAGE(NODE_LOGGED, evidence_node(w, x->node), x->text));
 }
 
 static struct message evidence_failed_log_dir(const struct evidence_writer *w,
 					      const struct observation *x)
 {
 	return MESSAGE(LOG_DIR_FAILED, evidence_node(w, x->node), evidence_partition(w),
-		       message_text(x->text), evidence_time(w, x->from_ns));
+		       x->text, evidence_time(w, x->from_ns));
 }
 
 static struct message evidence_slow_fault(const struct evidence_writer *w,
@@ -268,7 +265,7 @@ static struct message evidence_of_client(const struct evidence_writer *w,
 	if (p->reason == REASON_THROTTLED)
 		return MESSAGE(WAS_THROTTLED, evidence_node(w, x->node), name,
 			       evidence_time(w, x->from_ns), evidence_seen_end(w, x),
-			       message_text(workload_quota(plan)));
+			       workload_quota(plan));
 	if (p->reason == REASON_FOLLOWER_READ)
 		return MESSAGE(READ_FROM_FOLLOWER, name, evidence_partition(w),
 			       evidence_dead_node(w, x->node, p->from_ns),
@@ -315,14 +312,13 @@ static void evidence_append_errors(const struct evidence_writer *w)
 
 	for (size_t i = 0; i < WINDOW_ERRORS && x->errors[i].count; i++)
 		evidence_append(w,
-				MESSAGE(ERRORS_SEEN, message_number(x->errors[i].count),
-					message_text(kafka_error_name(x->errors[i].code)),
+				MESSAGE(ERRORS_SEEN, x->errors[i].count,
+					kafka_error_name(x->errors[i].code),
 					error_meaning(&w->reason_ctx->f->run->header.plan
 							       .workloads[x->workload],
 						      x->errors[i].code)));
 	if (x->other_errors)
-		evidence_append(w,
-				MESSAGE(OTHER_ERRORS, message_number(x->other_errors)));
+		evidence_append(w, MESSAGE(OTHER_ERRORS, x->other_errors));
 }
 
 static void evidence_append_interval(const struct evidence_writer *w,
@@ -354,10 +350,9 @@ static void evidence_append_interval(const struct evidence_writer *w,
 		evidence_append(w, evidence_failed_connect(w, p->seen));
 		break;
 	case REASON_TOPIC_DELETED:
-		evidence_append(w,
-				MESSAGE(TOPIC_WAS_MISSING, message_text(p->seen->topic),
-					evidence_time(w, p->seen->from_ns),
-					evidence_seen_end(w, p->seen)));
+		evidence_append(w, MESSAGE(TOPIC_WAS_MISSING, p->seen->topic,
+					   evidence_time(w, p->seen->from_ns),
+					   evidence_seen_end(w, p->seen)));
 		break;
 	case REASON_SLOW_CONSUMER:
 	case REASON_THROTTLED:

@@ -192,17 +192,15 @@ static struct message evidence_of_nothing(const struct evidence_writer *w,
 	if (!p->moment)
 		return MESSAGE(NO_MONITORING_AT, evidence_time(w, p->from_ns));
 	if (!is_reported && p->moment->in_isr)
-		return MESSAGE(MIN_ISR_UNKNOWN, evidence_partition(w),
-			       message_number(p->moment->in_isr));
+		return MESSAGE(MIN_ISR_UNKNOWN, evidence_partition(w), p->moment->in_isr);
 	if (!is_reported && !operation_is_of_application(x->operation))
 		return MESSAGE_PLAIN(STATE_NOT_REPORTED);
 	if (p->reason != w->out->reason)
 		return MESSAGE(NO_CAUSE_BETWEEN, evidence_time(w, p->from_ns),
 			       evidence_time(w, p->to_ns));
 	if (x->unserved)
-		return MESSAGE(NO_CAUSE_OBSERVED, message_number(x->unserved),
-			       message_number(x->records));
-	return MESSAGE(ALL_ANSWERED_LATE, message_number(x->records));
+		return MESSAGE(NO_CAUSE_OBSERVED, x->unserved, x->records);
+	return MESSAGE(ALL_ANSWERED_LATE, x->records);
 }
 
 void evidence_append_not_found(const struct evidence_writer *w,

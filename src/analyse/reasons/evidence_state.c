@@ -30,7 +30,7 @@ static struct message evidence_since(const struct evidence_writer *w,
 	return evidence_time(w, earlier ? m->since_ns : m->began_ns);
 }
 
-/* Takes `fact`, and adds why no other replica could become leader, if this was observed. */
+/* To `fact` it adds why no other replica could become leader, if this was observed. */
 static void evidence_append_leaderless(const struct evidence_writer *w,
 				       const struct state_interval *m,
 				       struct message fact)
@@ -45,8 +45,6 @@ static void evidence_append_leaderless(const struct evidence_writer *w,
 		message_append(&fact, "; ",
 			       MESSAGE(NOT_ELIGIBLE, evidence_node(w, m->ineligible),
 				       part, evidence_node(w, m->eligible)));
-	else
-		message_release(&part);
 	evidence_append(w, fact);
 }
 
@@ -55,7 +53,7 @@ static struct message evidence_offsets_topic(const struct evidence_writer *w,
 {
 	uint64_t needed = offsets_topic_lacks_brokers(w->reason_ctx->f, at_ns);
 
-	return needed ? MESSAGE(OFFSETS_LACK_BROKERS, message_number(needed))
+	return needed ? MESSAGE(OFFSETS_LACK_BROKERS, needed)
 		      : MESSAGE_PLAIN(OFFSETS_NOT_CREATED);
 }
 
@@ -179,7 +177,7 @@ void evidence_append_state(const struct evidence_writer *w,
 	case STATE_REPLICA_RETURNING: evidence_append(w, evidence_returning(w, m)); break;
 	case STATE_SMALL_ISR:
 		evidence_append(w, MESSAGE(SMALL_ISR, evidence_partition_of(w, m),
-					   message_number(m->in_isr), evidence_end(w, m),
+					   m->in_isr, evidence_end(w, m),
 					   message_textf("%d", m->min_isr)));
 		break;
 	case STATE_NO_COORDINATOR: evidence_append_coordinator(w, m, at_ns); break;

@@ -185,7 +185,7 @@ static struct message service_downtime_message(const struct reason_ctx *reason_c
 	if (cause >= 0) {
 		const struct action_finding *a = &reason_ctx->f->actions[cause];
 
-		name = MESSAGE(NODE_AFTER_ACTION, name, message_text(a->kind),
+		name = MESSAGE(NODE_AFTER_ACTION, name, a->kind,
 			       application_time(reason_ctx, a->requested_ns));
 	}
 	return MESSAGE(NODE_DOWN, name, service_end(reason_ctx, w, x));
@@ -340,7 +340,7 @@ static bool application_append_error(struct outage_reason *why,
 				     const struct error_share *x)
 {
 	if (x->code >= ERROR_HTTP_STATUSES) {
-		application_append(why, MESSAGE(ERRORS_SEEN, message_number(x->count),
+		application_append(why, MESSAGE(ERRORS_SEEN, x->count,
 						application_answer_name(x->code),
 						application_answer_meaning(p, x->code)));
 		return true;
@@ -349,7 +349,7 @@ static bool application_append_error(struct outage_reason *why,
 		if (application_errors[i].code == x->code) {
 			application_append(
 				why,
-				MESSAGE(ERRORS_SEEN, message_number(x->count),
+				MESSAGE(ERRORS_SEEN, x->count,
 					message_pair(application_errors[i].name,
 						     application_errors[i].name_ru),
 					message_pair(application_errors[i].meaning,
@@ -367,9 +367,7 @@ static void application_drop_kafka(struct outage_reason *why)
 	for (size_t i = 0; i < why->n_evidence; i++) {
 		struct message *m = &why->evidence[i];
 
-		if (m->id == MSG_ERRORS_SEEN || m->id == MSG_OTHER_ERRORS)
-			message_release(m);
-		else
+		if (m->id != MSG_ERRORS_SEEN && m->id != MSG_OTHER_ERRORS)
 			why->evidence[n++] = *m;
 	}
 	why->n_evidence = n;
@@ -390,6 +388,5 @@ void application_write_errors(const struct reason_ctx *reason_ctx, struct window
 	if (unsent) /* last, because it follows from the others */
 		(void)application_append_error(&w->why, p, unsent);
 	if (others)
-		application_append(&w->why,
-				   MESSAGE(OTHER_ERRORS, message_number(others)));
+		application_append(&w->why, MESSAGE(OTHER_ERRORS, others));
 }

@@ -205,16 +205,12 @@ struct message entry_sentence(const struct data_entry *x)
 
 	if (x->sign == SIGN_COMPACTED)
 		count = MESSAGE(DATA_UP_TO, count);
-	m = message_make(x->kind < ARRAY_LEN(entry_phrases) ? entry_phrases[x->kind]
-							    : MSG_DATA_SETTING,
-			 (struct message[]){entry_text(x->topic), entry_text(x->group),
-					    count,
-					    message_units("%.0f s", ns_to_s(x->ns)),
-					    entry_text(x->detail), MESSAGE_NONE});
+	m = MESSAGE_OF(x->kind < ARRAY_LEN(entry_phrases) ? entry_phrases[x->kind]
+							  : MSG_DATA_SETTING,
+		       entry_text(x->topic), entry_text(x->group), count,
+		       message_units("%.0f s", ns_to_s(x->ns)), entry_text(x->detail));
 	if (sign_phrases[x->sign] != MSG_COUNT)
-		return message_make(
-			sign_phrases[x->sign],
-			(struct message[]){m, entry_text(x->detail), MESSAGE_NONE});
+		return MESSAGE_OF(sign_phrases[x->sign], m, entry_text(x->detail));
 	return x->kind == ENTRY_TOPIC_QUIET || x->kind == ENTRY_GROUP_QUIET
 		       ? MESSAGE(DATA_MAY_BE_JOB, m)
 		       : m;
@@ -224,7 +220,7 @@ struct message entry_sum_sentence(const struct entry_sum *sum)
 {
 	struct message m = sum->worst ? entry_sentence(sum->worst) : MESSAGE_NONE;
 
-	return sum->len > 1 ? MESSAGE(DATA_MORE, m, message_number(sum->len - 1)) : m;
+	return sum->len > 1 ? MESSAGE(DATA_MORE, m, sum->len - 1) : m;
 }
 
 struct message entries_totals(const struct findings *f, enum entry_kind topics,
@@ -234,10 +230,9 @@ struct message entries_totals(const struct findings *f, enum entry_kind topics,
 		 n_groups = entry_sum_of(f, groups).count;
 
 	if (!n_groups)
-		return n_topics ? MESSAGE(DATA_TOPICS, message_number(n_topics))
-				: MESSAGE_NONE;
+		return n_topics ? MESSAGE(DATA_TOPICS, n_topics) : MESSAGE_NONE;
 	if (!n_topics)
-		return MESSAGE(DATA_GROUPS, message_number(n_groups));
-	return MESSAGE(ADVICE_AND, MESSAGE(DATA_TOPICS, message_number(n_topics)),
-		       MESSAGE(DATA_GROUPS, message_number(n_groups)));
+		return MESSAGE(DATA_GROUPS, n_groups);
+	return MESSAGE(ADVICE_AND, MESSAGE(DATA_TOPICS, n_topics),
+		       MESSAGE(DATA_GROUPS, n_groups));
 }

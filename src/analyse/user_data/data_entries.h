@@ -2,7 +2,7 @@
  * data_entries.h - what the entries of model/run/user_data.h mean for a run, and their sentences. The verdict, the advice
  * and all reports use them. Rules: docs/reference/user-data.md.
  *
- * Pure. Owner: the findings; the caller releases messages. Threads: const. Fails: never.
+ * Pure. Owner: the findings. Threads: const. Fails: never.
  */
 #ifndef ANALYSE_USER_DATA_DATA_ENTRIES_H
 #define ANALYSE_USER_DATA_DATA_ENTRIES_H

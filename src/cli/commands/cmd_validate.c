@@ -77,7 +77,6 @@ static void cmd_validate_print_ok(const char *name, const struct opened *o,
 	(void)printf("%s: ok%s\n", name, strbuf_text(&line));
 	strbuf_release(&line);
 	strbuf_release(&but);
-	message_release(&broken);
 }
 
 static void cmd_validate_print_peculiar(const struct opened *o)

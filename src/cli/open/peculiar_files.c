@@ -7,13 +7,10 @@
 #include "nodes/settings.h"
 #include "predict/input/compose_settings.h"
 
-/* Takes the messages. */
 static void peculiar_warn(struct diags *out, const struct service *s, struct message text,
 			  struct message fix)
 {
 	diags_report(out, CODE_WARNING, s ? s->at : NULL, "%s; %s", text.en, fix.en);
-	message_release(&text);
-	message_release(&fix);
 }
 
 /* One warning for all nodes that fit. */
@@ -30,11 +27,9 @@ static void peculiar_warn_of_nodes(const struct compose *c,
 			text_list_add(&names, s->name);
 	}
 	if (names.len)
-		peculiar_warn(
-			out, compose_service(c, names.items[0]),
-			message_make(text, (struct message[]){message_of_names(&names),
-							      MESSAGE_NONE}),
-			message_make(fix, NULL));
+		peculiar_warn(out, compose_service(c, names.items[0]),
+			      MESSAGE_OF(text, message_of_names(&names)),
+			      message_make(fix, NULL));
 	text_list_release(&names);
 }
 
@@ -67,7 +62,7 @@ static void peculiar_warn_of_roles(const struct compose *c, struct diags *out)
 		if (p.nodes.len)
 			peculiar_warn(out,
 				      compose_service(c, topology_name(t, p.nodes.id[0])),
-				      message_copy(&p.text), message_copy(&p.fix));
+				      p.text, p.fix);
 		peculiarity_release(&p);
 	}
 	effective_settings_release(&all);

@@ -206,6 +206,5 @@ void hunt_report_example(struct tree *out, const struct hunt_space *space,
 	tree_add(out, BLOCK_PARAGRAPH, BOLD_TEXT("FOUND") " %s. With %zu fault%s, %s %s.",
 		 what.en, faults, faults == 1 ? "" : "s", file, rate)
 		->mood = STYLE_BAD;
-	message_release(&what);
 	free(rate);
 }

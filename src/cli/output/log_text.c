@@ -200,13 +200,11 @@ static void listing_add_landmarks(struct log_listing *l)
 		(void)listing_add(l, NULL, a->requested_ns,
 				  xasprintf("%s%s", m.en, a->failed ? " (failed)" : ""));
 		(void)listing_add(l, NULL, a->undone_ns, xasprintf("%s reverted", m.en));
-		message_release(&m);
 	}
 	for (size_t i = 0; i < f->n_exits; i++) {
 		struct message m = exit_message(f, &f->exits[i]);
 
 		(void)listing_add(l, NULL, f->exits[i].at_ns, xstrdup(m.en));
-		message_release(&m);
 	}
 	if (plan->n_phases && f->phases[0].begun)
 		(void)listing_add(l, NULL, f->end_ns, xstrdup("end of the phases"));

@@ -60,22 +60,24 @@ static void hunt_print_outcome(const struct hunt_runs *h, const struct loaded_ru
 	struct message what = hunt_failure_is_recovery(&o->failure)
 				      ? hunt_failure_sentence(&h->space, &run->f, &run->v,
 							      &o->failure)
-				      : message_copy(&run->v.sentence);
+				      : run->v.sentence;
 
 	(void)fprintf(stderr, "  %s: %s\n",
 		      o->result == HUNT_FAILED ? "failed" : "undecided", what.en);
-	message_release(&what);
 }
 
 static struct hunt_outcome hunt_judge_run(struct hunt_runs *h,
 					  const struct hunt_schedule *s)
 {
 	struct hunt_outcome o = {0};
+	struct message_pool pool;
 	struct loaded_run run;
 	struct err e = {0};
 
+	message_pool_begin(&pool);
 	if (hunt_runs_load(h, h->runner.done, &run, &e) < 0) {
 		cli_print_error(&e);
+		message_pool_end(&pool);
 		return o;
 	}
 	o = hunt_outcome_of(h->doc.root, s, &run.f, &run.v);
@@ -91,6 +93,7 @@ static struct hunt_outcome hunt_judge_run(struct hunt_runs *h,
 	if (!h->runner.is_quiet && o.result != HUNT_HELD && s->len)
 		hunt_print_outcome(h, &run, &o);
 	loaded_run_close(&run);
+	message_pool_end(&pool);
 	return o;
 }
 

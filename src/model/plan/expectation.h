@@ -133,7 +133,7 @@ struct expect_row {
 	const char *outage_limits;
 	enum expect_parts parts;
 	enum fix_search advice;
-	/* Adds its values to the evaluation (expect/evaluation.h), and sets `expected`, which the caller releases. */
+	/* Adds its values to the evaluation (expect/evaluation.h), and sets `expected`. */
 	void (*evaluate)(struct evaluation *j, struct message *expected);
 };
 

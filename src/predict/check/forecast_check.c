@@ -210,8 +210,7 @@ static struct message expected_range(struct range ns, bool is_near)
 	int decimals = most < 3 || is_near;
 
 	if (least < 0.5)
-		return MESSAGE(EXPECTED_RANGE, message_text("0"),
-			       message_textf("%.0f", ceil(most)));
+		return MESSAGE(EXPECTED_RANGE, "0", message_textf("%.0f", ceil(most)));
 	if (most - least < (decimals ? 0.1 : 1))
 		return message_units("%.*f s", decimals, most);
 	return MESSAGE(EXPECTED_RANGE,
@@ -321,7 +320,7 @@ static struct message expected_outage_difference(const struct plan *plan, size_t
 
 	if (!c->expected.rule)
 		return MESSAGE(EXPECTED_NOT, where, who, observed);
-	return MESSAGE(EXPECTED_DIFFERS, where, who, message_copy(&c->expected.outage),
+	return MESSAGE(EXPECTED_DIFFERS, where, who, c->expected.outage,
 		       expected_rule(c->expected.rule), observed);
 }
 
@@ -526,8 +525,6 @@ void forecast_check_release(struct forecast_check *o)
 	size_t n = plan ? plan->n_phases : 0;
 
 	for (size_t i = 0; plan && i < n * plan->n_workloads; i++) {
-		message_release(&o->cells[i].expected.outage);
-		message_release(&o->cells[i].expected.difference);
 	}
 	for (size_t i = 0; i < n; i++) {
 		for (size_t k = 0; k < o->seen[i].n_actions; k++)

@@ -191,7 +191,6 @@ static void property_replacement(struct junit *j, const struct loaded_run *run)
 	struct message all = sentences_join(story_replacement_of(&run->f, false));
 
 	junit_append_property(j, "replaced", all.en);
-	message_release(&all);
 }
 
 static void properties(struct junit *j, const struct loaded_run *run)

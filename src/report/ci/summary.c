@@ -86,8 +86,7 @@ static void summary_add_workloads(const struct report *r)
 			report_add(r, story_throughput(r->f, i, true), STYLE_BAD);
 		if (!r->f->workloads[i].measurable)
 			summary_add_sentence(
-				r, MESSAGE(NOT_MEASURABLE,
-					   message_text(plan->workloads[i].name)));
+				r, MESSAGE(NOT_MEASURABLE, plan->workloads[i].name));
 		report_add(r, story_clients(r->f, i), STYLE_BAD);
 	}
 	tree_close(r->tree);
@@ -139,5 +138,4 @@ void report_markdown(const struct findings *f, const struct verdicts *v,
 	tree_close(&tree);
 	tree_to_markdown(&tree, out);
 	tree_release(&tree);
-	message_release(&verdict);
 }

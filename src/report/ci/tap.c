@@ -137,7 +137,7 @@ static void tap_append_comments(struct sentences all, struct strbuf *out)
 static void tap_append_summary(const struct loaded_run *run, struct strbuf *out)
 {
 	if (run->v.len)
-		tap_append_comments(sentences_of(message_copy(&run->v.sentence)), out);
+		tap_append_comments(sentences_of(run->v.sentence), out);
 	if (run->f.run->header.plan.n_accepted)
 		tap_append_comments(story_findings(&run->f, &run->v), out);
 	tap_append_comments(story_figures(&run->v), out);

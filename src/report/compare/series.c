@@ -213,10 +213,8 @@ static void series_add_row(struct series_rows *all, const struct run_series *s,
 	free(values);
 	if (!has_any)
 		return;
-	row.what = message_make(
-		m->title, (struct message[]){records_owner(&s->runs->f, ALL_SOURCES,
-							   like ? like->name : NULL),
-					     MESSAGE_NONE});
+	row.what = MESSAGE_OF(m->title, records_owner(&s->runs->f, ALL_SOURCES,
+						      like ? like->name : NULL));
 	*GROW(all->at, all->len) = row;
 }
 
@@ -241,8 +239,6 @@ struct series_rows run_series_rows(const struct run_series *s)
 
 void series_rows_release(struct series_rows *all)
 {
-	for (size_t i = 0; i < all->len; i++)
-		message_release(&all->at[i].what);
 	free(all->at);
 }
 

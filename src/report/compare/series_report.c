@@ -51,7 +51,7 @@ static struct message series_passes(const struct loaded_run *runs, size_t len)
 
 	for (size_t i = 0; i < len; i++)
 		n += runs[i].v.overall == VERDICT_PASS;
-	return MESSAGE(SERIES_PASSED, message_number(n), message_number(len));
+	return MESSAGE(SERIES_PASSED, n, len);
 }
 
 /* With the verdict of its worst run. */
@@ -66,13 +66,13 @@ static void series_tell_variants(const struct series_report *t)
 		for (size_t k = 1; k < v->len && worst->v.overall != VERDICT_FAIL; k++)
 			if (v->runs[k].v.overall != VERDICT_PASS)
 				worst = &v->runs[k];
-		sentences_add(&all, 0,
-			      MESSAGE(APP_CLIENT, message_text(v->label),
-				      series_passes(v->runs, v->len)));
+		sentences_add(
+			&all, 0,
+			MESSAGE(APP_CLIENT, v->label, series_passes(v->runs, v->len)));
 		sentences_add(&all, SENTENCE_DETAIL,
-			      MESSAGE(SERIES_RUN, message_text(loaded_run_name(worst)),
+			      MESSAGE(SERIES_RUN, loaded_run_name(worst),
 				      sentence_verdict(worst->v.overall),
-				      message_copy(&worst->v.sentence)));
+				      worst->v.sentence));
 	}
 	if (t->s->unfinished.len)
 		sentences_add(
@@ -101,8 +101,7 @@ static void series_add_cells(const struct series_report *t, const struct series_
 	for (size_t i = 0; i < (is_zero ? 1 : t->s->n_variants); i++) {
 		const struct pooled_value *p = &row->of[i];
 
-		report_add_cell(&t->r, table,
-				i ? message_text("") : message_copy(&row->what));
+		report_add_cell(&t->r, table, i ? message_text("") : row->what);
 		report_add_cell(&t->r, table,
 				is_zero ? MESSAGE_PLAIN(SERIES_ALL)
 					: message_textf("%c", t->s->variants[i].letter));
@@ -178,7 +177,6 @@ static void series_tell_chart(const struct series_report *t, const struct series
 		for (int k = 0; k < SERIES_BAR_CELLS && k * cell < p->most; k++)
 			strbuf_addstr(&lines, k * cell < p->least ? "█" : "░");
 		strbuf_addf(&lines, " %s\n", message_in(&mean, t->r.lang));
-		message_release(&mean);
 	}
 	(void)tree_add(t->r.tree, BLOCK_CODE, "%s", strbuf_text(&lines));
 	strbuf_release(&lines);
@@ -192,7 +190,7 @@ static struct message series_rows_with(const struct series_report *t, size_t var
 
 	for (size_t i = 0; i < t->rows.len; i++)
 		if (series_difference(&t->rows.at[i], variant) == d)
-			message_append(&names, ", ", message_copy(&t->rows.at[i].what));
+			message_append(&names, ", ", t->rows.at[i].what);
 	return names.en ? MESSAGE(APP_CLIENT, message_make(word, NULL), names) : names;
 }
 
@@ -225,12 +223,11 @@ static struct message series_boundary(const struct run_series *s)
 		if (own.en && !text_list_has(&seen, own.en)) {
 			text_list_add(&seen, own.en);
 			if (seen.len <= NAMES_SHOWN)
-				message_append(&all, "; ", message_copy(&own));
+				message_append(&all, "; ", own);
 		}
-		message_release(&own);
 	}
 	if (seen.len > NAMES_SHOWN)
-		all = MESSAGE(COVERAGE_MORE, all, message_number(seen.len - NAMES_SHOWN));
+		all = MESSAGE(COVERAGE_MORE, all, seen.len - NAMES_SHOWN);
 	text_list_release(&seen);
 	return all;
 }
@@ -245,8 +242,7 @@ static void series_tell_result(const struct series_report *t)
 
 	for (size_t i = 1; i < t->s->n_variants; i++)
 		sentences_add(&all, 0,
-			      MESSAGE(SERIES_COMPARED,
-				      message_text(t->s->variants[i].label),
+			      MESSAGE(SERIES_COMPARED, t->s->variants[i].label,
 				      message_textf("%c", t->s->variants->letter),
 				      series_conclusion(t, i)));
 	report_add(&t->r, all, STYLE_NONE);

@@ -68,12 +68,11 @@ static void errors_say_received(struct writer *w, const struct answer_query *q)
 						     : 0;
 
 		for (size_t k = 0; k < n; k++, n_rows++) {
-			w_table_row(w,
-				    VALUES(w_client(w, i),
-					   w_quote(w, kafka_error_name(all[k].code)),
-					   w_number(w, all[k].count),
-					   w_take(w, error_meaning(&w->plan->workloads[i],
-								   all[k].code))));
+			w_table_row(w, VALUES(w_client(w, i),
+					      message_code(kafka_error_name(all[k].code)),
+					      all[k].count,
+					      error_meaning(&w->plan->workloads[i],
+							    all[k].code)));
 			if (all[k].count > most.count) {
 				most = all[k];
 				whose = i;
@@ -83,19 +82,18 @@ static void errors_say_received(struct writer *w, const struct answer_query *q)
 	if (n_rows < 2)
 		tree_cut(w->tree, table_at);
 	if (n_rows)
-		w_say(w, MSG_R_ERROR,
-		      VALUES(w_clients(w, &(struct ids){&(int32_t){(int32_t)whose}, 1}),
-			     w_quote(w, kafka_error_name(most.code)),
-			     w_number(w, most.count),
-			     w_take(w, error_meaning(&w->plan->workloads[whose],
-						     most.code))));
+		w_say(w,
+		      MESSAGE(R_ERROR,
+			      w_clients(w, &(struct ids){&(int32_t){(int32_t)whose}, 1}),
+			      message_code(kafka_error_name(most.code)), most.count,
+			      error_meaning(&w->plan->workloads[whose], most.code)));
 }
 
 /* Of the workloads that had a load, and no error. */
 static void errors_say_none(struct writer *w, const struct answer_query *q)
 {
 	struct error_share all[ERRORS_MOST];
-	struct names who = {0};
+	struct message_list who = {0};
 	uint64_t late = 0;
 	bool has_resumed = true;
 
@@ -106,19 +104,19 @@ static void errors_say_none(struct writer *w, const struct answer_query *q)
 			continue;
 		load = answer_load_sum(w, q, i);
 		if (load.due)
-			names_add(w, &who, w_client(w, i));
+			message_list_add(&who, w_client(w, i));
 		if (w->plan->workloads[i].kind != WORKLOAD_PRODUCE || !load.late)
 			continue;
 		late += load.late;
 		has_resumed &= availability_at_end(w->f, i, q->s) == AVAILABILITY_SERVED;
 	}
 	if (who.len)
-		w_say(w,
-		      !late                   ? MSG_R_NO_ERRORS
-		      : programs_may_write(w) ? MSG_R_RETRIED_ONLY
-					      : MSG_R_RETRIED,
-		      VALUES(w_names(w, &who), w_number(w, late),
-			     has_resumed ? w_text(w, MSG_R_UNTIL_RESUMED, NULL) : ""));
+		w_say(w, MESSAGE_OF(!late                   ? MSG_R_NO_ERRORS
+				    : programs_may_write(w) ? MSG_R_RETRIED_ONLY
+							    : MSG_R_RETRIED,
+				    message_list_and(&who), late,
+				    has_resumed ? MESSAGE_PLAIN(R_UNTIL_RESUMED)
+						: MESSAGE_EMPTY));
 }
 
 /* Only writes with acks=all are refused for a small ISR. */
@@ -138,7 +136,7 @@ static bool refusal_is_asked(const struct writer *w, const struct answer_query *
 /* A client library hides the errors after which it retries; the brokers log them. */
 static void errors_say_refused(struct writer *w, const struct answer_query *q)
 {
-	static const char exception[] = CODE_TEXT("NotEnoughReplicasException");
+	struct message exception = message_code("NotEnoughReplicasException");
 	const struct log_pattern_row *first = NULL, *last = NULL;
 	bool began_before = false;
 	struct ids nodes = {0};
@@ -159,13 +157,12 @@ static void errors_say_refused(struct writer *w, const struct answer_query *q)
 		count += r->count;
 	}
 	if (first && began_before && log_row_is_in(last, q->s)) {
-		w_say(w, MSG_R_REFUSED_LAST,
-		      VALUES(exception, w_node_name(w, last->node),
-			     w_when(w, last->last_ns)));
+		w_say(w,
+		      MESSAGE(R_REFUSED_LAST, exception, sentence_node(w->f, last->node),
+			      w_when(w, last->last_ns)));
 	} else if (first) {
-		w_say(w, MSG_R_REFUSED,
-		      VALUES(w_form(nodes.len), w_node_names(w, &nodes),
-			     w_number(w, count), exception));
+		w_say(w, MESSAGE(R_REFUSED, name_form(nodes.len), w_node_names(w, &nodes),
+				 count, exception));
 		evidence_log_line(w, q, first, q->s);
 	}
 	ids_release(&nodes);
@@ -180,10 +177,9 @@ void answer_errors(struct writer *w, const struct answer_query *q)
 
 /* ---- throughput and latency ---- */
 
-static const char *percentile_text(struct writer *w, const struct hist *h,
-				   unsigned permyriad)
+static struct message percentile_text(const struct hist *h, unsigned permyriad)
 {
-	return w_length(w, hist_percentile(h, permyriad));
+	return message_duration(hist_percentile(h, permyriad));
 }
 
 static void load_test_write_table(struct writer *w, size_t workload)
@@ -193,14 +189,15 @@ static void load_test_write_table(struct writer *w, size_t workload)
 
 	HEAD(w, MSG_T_PER_SECOND, MSG_T_BEST_SECOND, MSG_T_MIB_PER_SECOND,
 	     MSG_T_MEAN_LATENCY, MSG_T_P50, MSG_T_P95, MSG_T_P99, MSG_T_MAX);
-	w_table_row(w, VALUES(w_decimal(w, p->per_s, 0), w_decimal(w, p->peak_per_s, 0),
-			      w_decimal(w,
-					workload_mib_per_s(&w->plan->workloads[workload],
-							   p->per_s),
-					2),
-			      w_length(w, (int64_t)(h->sum_ns / (double)h->count)),
-			      percentile_text(w, h, 5000), percentile_text(w, h, 9500),
-			      percentile_text(w, h, 9900), percentile_text(w, h, 10000)));
+	w_table_row(
+		w,
+		VALUES(message_decimal(p->per_s, 0), message_decimal(p->peak_per_s, 0),
+		       message_decimal(workload_mib_per_s(&w->plan->workloads[workload],
+							  p->per_s),
+				       2),
+		       message_duration((int64_t)(h->sum_ns / (double)h->count)),
+		       percentile_text(h, 5000), percentile_text(h, 9500),
+		       percentile_text(h, 9900), percentile_text(h, 10000)));
 }
 
 /* With what its figures mean. */
@@ -208,31 +205,31 @@ static void load_test_say(struct writer *w, const struct answer_query *q, size_t
 {
 	const struct perf_finding *p = w->f->workloads[i].perf;
 
-	if (!w_first_time(w,
-			  w_keepf(w, "load test %p %zu", (const void *)q->question, i)))
+	if (!w_first_time(w, "load test %p %zu", (const void *)q->question, i))
 		return;
 	if (p->from_ns == NEVER || !p->acked || !p->latency || !p->latency->count ||
 	    p->to_ns <= p->from_ns) {
 		w_say_all(w, story_throughput(w->f, i, false));
 		return;
 	}
-	w_say(w, MSG_R_THROUGHPUT,
-	      VALUES(w_clients(w, &(struct ids){&(int32_t){(int32_t)i}, 1}),
-		     w_number(w, p->acked), w_length(w, p->to_ns - p->from_ns),
-		     w_decimal(w, p->per_s, 0),
-		     w_decimal(w, workload_mib_per_s(&w->plan->workloads[i], p->per_s),
-			       2)));
+	w_say(w,
+	      MESSAGE(R_THROUGHPUT,
+		      w_clients(w, &(struct ids){&(int32_t){(int32_t)i}, 1}), p->acked,
+		      message_duration(p->to_ns - p->from_ns),
+		      message_decimal(p->per_s, 0),
+		      message_decimal(
+			      workload_mib_per_s(&w->plan->workloads[i], p->per_s), 2)));
 	if (p->rejected + p->unknown)
-		w_say(w, MSG_BULK_FAILED, VALUES(w_number(w, p->rejected + p->unknown)));
-	w_say(w, MSG_R_LATENCY,
-	      VALUES(percentile_text(w, p->latency, 5000),
-		     percentile_text(w, p->latency, 9900)));
+		w_say(w, MESSAGE(BULK_FAILED, p->rejected + p->unknown));
+	w_say(w, MESSAGE(R_LATENCY, percentile_text(p->latency, 5000),
+			 percentile_text(p->latency, 9900)));
 	if (p->generator_bound || p->full_ns)
-		w_say(w, p->generator_bound ? MSG_BULK_GENERATOR : MSG_R_QUEUE_FULL,
-		      VALUES(w_decimal(w,
-				       100 * (double)p->full_ns /
-					       (double)(p->to_ns - p->from_ns),
-				       0)));
+		w_say(w,
+		      MESSAGE_OF(p->generator_bound ? MSG_BULK_GENERATOR
+						    : MSG_R_QUEUE_FULL,
+				 message_decimal(100 * (double)p->full_ns /
+							 (double)(p->to_ns - p->from_ns),
+						 0)));
 	load_test_write_table(w, i);
 }
 
@@ -245,10 +242,9 @@ static void rate_say(struct writer *w, const struct answer_query *q, size_t i)
 		ns += w->f->phases[q->phase[k]].end_ns -
 		      w->f->phases[q->phase[k]].begin_ns;
 	if (load.due && ns > 0)
-		w_say(w, MSG_A_RATE,
-		      VALUES(w_workload_name(w, i),
-			     w_decimal(w, (double)load.served / ns_to_s(ns), 1),
-			     w_decimal(w, (double)load.due / ns_to_s(ns), 1)));
+		w_say(w, MESSAGE(A_RATE, w_workload_name(w, i),
+				 message_decimal((double)load.served / ns_to_s(ns), 1),
+				 message_decimal((double)load.due / ns_to_s(ns), 1)));
 }
 
 void answer_throughput(struct writer *w, const struct answer_query *q)
@@ -264,20 +260,19 @@ void answer_throughput(struct writer *w, const struct answer_query *q)
 	}
 }
 
-/* `phase` NULL: of the whole run. */
-static void latency_say(struct writer *w, size_t workload, const char *phase,
+/* `phase` none: of the whole run. */
+static void latency_say(struct writer *w, size_t workload, struct message phase,
 			const struct hist *h)
 {
-	const char *who = w_workload_name(w, workload);
+	struct message who = w_workload_name(w, workload);
 
-	if (phase)
-		who = w_keepf(w, "%s (%s)", who, phase);
+	if (phase.en)
+		who = MESSAGE_FILL("{0} ({1})", who, phase);
 	if (!h || h->count == 0)
-		w_say(w, MSG_A_LATENCY_NONE, VALUES(who));
+		w_say(w, MESSAGE(A_LATENCY_NONE, who));
 	else
-		w_say(w, MSG_A_LATENCY,
-		      VALUES(who, percentile_text(w, h, 5000),
-			     percentile_text(w, h, 9900), percentile_text(w, h, 10000)));
+		w_say(w, MESSAGE(A_LATENCY, who, percentile_text(h, 5000),
+				 percentile_text(h, 9900), percentile_text(h, 10000)));
 }
 
 /* Of the whole run, or of each phase: percentiles of several do not add up. */
@@ -291,12 +286,12 @@ void answer_latency(struct writer *w, const struct answer_query *q)
 		if (f->perf)
 			load_test_say(w, q, i);
 		else if (q->is_whole)
-			latency_say(w, i, NULL, f->run.latency);
+			latency_say(w, i, MESSAGE_NONE, f->run.latency);
 		else
 			for (size_t k = 0; k < q->n_phases; k++)
 				latency_say(w, i,
 					    q->n_phases > 1 ? w_phase_name(w, q->phase[k])
-							    : NULL,
+							    : MESSAGE_NONE,
 					    f->phases[q->phase[k]].latency);
 	}
 }
@@ -311,8 +306,7 @@ void answer_group(struct writer *w, const struct answer_query *q)
 		    p->kind != WORKLOAD_CONSUME || !p->group)
 			continue;
 		load = answer_load_sum(w, q, i);
-		w_say(w, MSG_A_GROUP,
-		      VALUES(w_client(w, i), w_number(w, load.rebalances),
-			     w_number(w, load.redelivered)));
+		w_say(w, MESSAGE(A_GROUP, w_client(w, i), load.rebalances,
+				 load.redelivered));
 	}
 }

@@ -10,7 +10,7 @@ void answer_nodes(struct writer *w, const struct answer_query *q)
 {
 	const struct description *d = tables_at(w, q->last + 1);
 	size_t in_sync = 0, replicas = 0;
-	struct names leads = {0};
+	struct message_list leads = {0};
 
 	for (size_t i = 0; d && d->topics_told && i < d->n_nodes; i++) {
 		struct described_share s = described_share(d, d->nodes[i].id);
@@ -19,17 +19,17 @@ void answer_nodes(struct writer *w, const struct answer_query *q)
 			continue;
 		in_sync += s.in_sync;
 		replicas += s.replicas;
-		names_add(w, &leads,
-			  w_text(w, MSG_R_BROKER_LEADS,
-				 VALUES(w_node_name(w, d->nodes[i].id),
-					w_number(w, s.leads))));
+		message_list_add(&leads,
+				 MESSAGE(R_BROKER_LEADS,
+					 sentence_node(w->f, d->nodes[i].id), s.leads));
 	}
 	if (d && !question_has_answer(q, ANSWER_CONTROLLER))
-		w_say(w, MSG_CONTROLLER_WAS, VALUES(w_node_name(w, d->leader)));
+		w_say(w, MESSAGE(CONTROLLER_WAS, sentence_node(w->f, d->leader)));
 	if (leads.len) {
-		w_say(w, MSG_R_LEADS, VALUES(w_names(w, &leads)));
-		w_say(w, in_sync == replicas ? MSG_R_ALL_IN_SYNC : MSG_R_SOME_IN_SYNC,
-		      VALUES(w_number(w, in_sync), w_number(w, replicas)));
+		w_say(w, MESSAGE(R_LEADS, message_list_and(&leads)));
+		w_say(w, MESSAGE_OF(in_sync == replicas ? MSG_R_ALL_IN_SYNC
+							: MSG_R_SOME_IN_SYNC,
+				    in_sync, replicas));
 	}
 	evidence_nodes(w, q);
 }
@@ -45,56 +45,54 @@ void answer_sizes(struct writer *w, const struct answer_query *q)
 				&all, ", ",
 				sentence_disk(w->f, d->nodes[i].id, d->nodes[i].bytes));
 	if (all.en)
-		w_say(w, MSG_A_SIZES, VALUES(w_when(w, d->at_ns), w_take(w, all)));
+		w_say(w, MESSAGE(A_SIZES, w_when(w, d->at_ns), all));
 }
 
 /* ---- is all well? ---- */
 
-static void faults_add_nodes(struct writer *w, struct names *faults, int64_t at_ns)
+static void faults_add_nodes(struct writer *w, struct message_list *faults, int64_t at_ns)
 {
 	const struct topology *t = &w->f->run->header.topology;
-	struct names nodes = {0};
+	struct message_list nodes = {0};
 
 	for (size_t i = 0; i < t->len; i++) {
 		enum node_condition state = node_state_before(w->f, i, at_ns);
 
 		if (state != NODE_UP && state != NODE_UNKNOWN)
-			names_add(w, &nodes, w_name(w, t->nodes[i].name));
+			message_list_add(&nodes, message_text(t->nodes[i].name));
 	}
 	if (nodes.len)
-		names_add(w, faults,
-			  w_text(w, MSG_R_NODES_NOT_UP,
-				 VALUES(w_names(w, &nodes), w_form(nodes.len))));
+		message_list_add(faults, MESSAGE(R_NODES_NOT_UP, message_list_and(&nodes),
+						 name_form(nodes.len)));
 }
 
-static void faults_add_clients(struct writer *w, struct names *faults, struct span s)
+static void faults_add_clients(struct writer *w, struct message_list *faults,
+			       struct span s)
 {
-	struct names out = {0};
+	struct message_list out = {0};
 
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		if (availability_is_out(availability_at_end(w->f, i, s)))
-			names_add(w, &out, w_client(w, i));
+			message_list_add(&out, w_client(w, i));
 	if (out.len)
-		names_add(w, faults,
-			  w_text(w, MSG_R_STILL_OUT,
-				 VALUES(w_names(w, &out), w_form(out.len))));
+		message_list_add(faults, MESSAGE(R_STILL_OUT, message_list_and(&out),
+						 name_form(out.len)));
 }
 
 /* What was seen to be wrong at the end of the question's phases. */
-static struct names health_faults(struct writer *w, const struct answer_query *q)
+static struct message_list health_faults(struct writer *w, const struct answer_query *q)
 {
 	const struct controller_span *active = controller_at_end(w->f, q->s);
 	const struct isr_count *isr = &w->f->phases[q->last].isr_end;
-	struct names faults = {0};
+	struct message_list faults = {0};
 
 	faults_add_nodes(w, &faults, q->s.to_ns);
 	if (active && active->node < 0)
-		names_add(w, &faults, w_text(w, MSG_R_NO_CONTROLLER, NULL));
+		message_list_add(&faults, MESSAGE_PLAIN(R_NO_CONTROLLER));
 	if (w->f->observed && isr->in_sync < isr->replicas)
-		names_add(w, &faults,
-			  w_text(w, MSG_R_OUT_OF_SYNC,
-				 VALUES(w_number(w, isr->replicas - isr->in_sync),
-					w_number(w, isr->replicas))));
+		message_list_add(&faults,
+				 MESSAGE(R_OUT_OF_SYNC, isr->replicas - isr->in_sync,
+					 isr->replicas));
 	faults_add_clients(w, &faults, q->s);
 	return faults;
 }
@@ -133,22 +131,22 @@ static void leadership_say_uneven(struct writer *w, const struct description *d)
 		}
 	}
 	if (not_preferred && most)
-		w_say(w, MSG_R_UNEVEN,
-		      VALUES(w_node_name(w, busiest), w_number(w, most), w_number(w, all),
-			     w_number(w, not_preferred)));
+		w_say(w, MESSAGE(R_UNEVEN, sentence_node(w->f, busiest), most, all,
+				 not_preferred));
 }
 
 void answer_health(struct writer *w, const struct answer_query *q)
 {
 	const struct description *d = tables_at(w, q->last + 1);
-	const char *when = w_when(w, q->s.to_ns);
-	struct names faults = health_faults(w, q);
+	struct message when = w_when(w, q->s.to_ns);
+	struct message_list faults = health_faults(w, q);
 
 	if (faults.len) {
-		w_say(w, MSG_R_UNHEALTHY, VALUES(when, w_names_with(w, &faults, "; ")));
+		w_say(w, MESSAGE(R_UNHEALTHY, when, message_list_join(&faults, "; ")));
 	} else if (health_at_end(w, q) == VERDICT_PASS) {
-		w_say(w, MSG_R_HEALTHY,
-		      VALUES(when, w_node_name(w, controller_at_end(w->f, q->s)->node)));
+		w_say(w,
+		      MESSAGE(R_HEALTHY, when,
+			      sentence_node(w->f, controller_at_end(w->f, q->s)->node)));
 		if (d && q->question)
 			leadership_say_uneven(w, d);
 	}
@@ -192,8 +190,7 @@ static void log_add_nodes(struct writer *w, const struct answer_query *q,
 			any = true;
 		}
 	if (!any)
-		w_say(w, a->of ? MSG_A_LOG_UNKNOWN : MSG_A_LOG_NOBODY,
-		      VALUES(w_name(w, a->of)));
+		w_say(w, MESSAGE_OF(a->of ? MSG_A_LOG_UNKNOWN : MSG_A_LOG_NOBODY, a->of));
 }
 
 /* The most telling line of each of the most telling subjects. */
@@ -216,7 +213,7 @@ static void log_quote_lines(struct writer *w, const struct answer_query *q,
 			n++;
 		}
 	if (!n)
-		w_say(w, MSG_A_LOG_NONE, VALUES(w_node_names(w, nodes)));
+		w_say(w, MESSAGE(A_LOG_NONE, w_node_names(w, nodes)));
 }
 
 void answer_log(struct writer *w, const struct answer_query *q)
@@ -246,8 +243,8 @@ static void recovery_add_nodes(struct writer *w, struct timed_texts *steps, stru
 		const struct node_span *x = &w->f->node_spans[i];
 
 		if (x->state == NODE_UP && falls_in(s, x->from_ns))
-			timed_texts_add(w, steps, x->from_ns, MSG_E_NODE_UP,
-					VALUES(w_name(w, t->nodes[x->node].name)));
+			timed_texts_add(steps, x->from_ns,
+					MESSAGE(E_NODE_UP, t->nodes[x->node].name));
 	}
 }
 
@@ -258,8 +255,9 @@ static void recovery_add_controllers(struct writer *w, struct timed_texts *steps
 		const struct controller_span *c = &w->f->controllers[i];
 
 		if (c->node >= 0 && c[-1].node < 0 && falls_in(s, c->from_ns))
-			timed_texts_add(w, steps, c->from_ns, MSG_STORY_CONTROLLER,
-					VALUES(w_node_name(w, c->node)));
+			timed_texts_add(
+				steps, c->from_ns,
+				MESSAGE(STORY_CONTROLLER, sentence_node(w->f, c->node)));
 	}
 }
 
@@ -267,14 +265,14 @@ static void recovery_add_controllers(struct writer *w, struct timed_texts *steps
 static void recovery_add_replicas(struct writer *w, struct timed_texts *steps,
 				  size_t topic, struct span s)
 {
-	const char *who = w_name(w, w->plan->topics[topic].name);
+	struct message who = message_text(w->plan->topics[topic].name);
 	bool full;
 	int64_t since = topic_in_sync_since_ns(&w->f->topics[topic], s.to_ns, &full);
 
 	if (!full)
-		w_say(w, MSG_A_NOT_BACK_ISR, VALUES(who));
+		w_say(w, MESSAGE(A_NOT_BACK_ISR, who));
 	else if (since != NEVER && falls_in(s, since))
-		timed_texts_add(w, steps, since, MSG_A_BACK_ISR, VALUES(who));
+		timed_texts_add(steps, since, MESSAGE(A_BACK_ISR, who));
 }
 
 static void recovery_add_workload(struct writer *w, struct timed_texts *steps,
@@ -288,8 +286,8 @@ static void recovery_add_workload(struct writer *w, struct timed_texts *steps,
 			  falls_in(s, p[i - 1].from_ns)))
 		i--;
 	if (i > 1)
-		timed_texts_add(w, steps, p[i - 1].from_ns, MSG_E_SERVED,
-				VALUES(w_client(w, workload)));
+		timed_texts_add(steps, p[i - 1].from_ns,
+				MESSAGE(E_SERVED, w_client(w, workload)));
 	free(p);
 }
 
@@ -306,11 +304,10 @@ void answer_recovery(struct writer *w, const struct answer_query *q)
 		recovery_add_workload(w, &steps, i, q->s);
 	if (steps.len) {
 		timed_texts_sort(&steps);
-		w_say(w, MSG_A_BACK_STEPS,
-		      VALUES(w_when(w, steps.at[0].at_ns),
-			     w_when(w, steps.at[steps.len - 1].at_ns)));
+		w_say(w, MESSAGE(A_BACK_STEPS, w_when(w, steps.at[0].at_ns),
+				 w_when(w, steps.at[steps.len - 1].at_ns)));
 		timed_texts_write(w, &steps);
 	} else if (w->said.len == said) {
-		w_say(w, MSG_A_BACK_NOTHING, NULL);
+		w_say(w, MESSAGE_PLAIN(A_BACK_NOTHING));
 	}
 }

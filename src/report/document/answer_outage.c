@@ -77,11 +77,11 @@ struct course {
 	bool is_open;
 	/* Of that outage, or of the time without anything to read. */
 	struct span extent;
-	const char *why;
+	struct message why;
 };
 
-/* The ISR in the middle of the outage, if it is the reason. NULL: it does not show it. */
-static const char *reason_below_min_isr(struct writer *w, const struct window *x)
+/* The ISR in the middle of the outage, if it is the reason. None: it does not show it. */
+static struct message reason_below_min_isr(struct writer *w, const struct window *x)
 {
 	size_t topic = w->f->workloads[x->workload].topic;
 	int64_t at_ns = x->outage.from_latest_ns / 2 + x->outage.to_earliest_ns / 2;
@@ -93,14 +93,12 @@ static const char *reason_below_min_isr(struct writer *w, const struct window *x
 	struct setting_value least;
 
 	if (!s)
-		return NULL;
+		return MESSAGE_NONE;
 	least = topic_min_isr_at(&w->f->run->settings, w->plan->topics[topic].name,
 				 s->replicas.len, at_ns);
 	if (!least.source || (int64_t)s->isr.len >= least.value)
-		return NULL;
-	return w_text(
-		w, MSG_R_BELOW_MIN_ISR,
-		VALUES(w_number(w, s->isr.len), w_number(w, (uint64_t)least.value)));
+		return MESSAGE_NONE;
+	return MESSAGE(R_BELOW_MIN_ISR, s->isr.len, least.value);
 }
 
 /* The sentence is about all partitions of the workload, of which some may have kept their leader. MSG_COUNT: the
@@ -145,50 +143,51 @@ static enum msg_id stage_words(const struct findings *f, const struct window *x,
 }
 
 /* The meaning of its reason, in other words where that is too wide or has a term which the document has not explained. */
-static const char *stage_in_plain_words(struct writer *w, const struct window *x,
-					const struct outage_stage *s)
+static struct message stage_in_plain_words(struct writer *w, const struct window *x,
+					   const struct outage_stage *s)
 {
-	const char *isr = s->reason == REASON_BELOW_MIN_ISR ? reason_below_min_isr(w, x)
-							    : NULL;
+	struct message isr = s->reason == REASON_BELOW_MIN_ISR
+				     ? reason_below_min_isr(w, x)
+				     : MESSAGE_NONE;
 	enum msg_id id = stage_words(w->f, x, s);
 
-	if (isr)
+	if (isr.en)
 		return isr;
-	return id == MSG_COUNT ? w_name(w, reason_meaning_in(s->reason, w->lang))
-			       : w_text(w, id, NULL);
+	return id == MSG_COUNT ? message_text(reason_meaning_in(s->reason, w->lang))
+			       : message_make(id, NULL);
 }
 
 /* An outage that the application's own container explains has no stages. */
-static const char *main_reason_in_plain_words(struct writer *w, const struct window *x)
+static struct message main_reason_in_plain_words(struct writer *w, const struct window *x)
 {
 	return x->why.reason == REASON_NODE_DOWN
-		       ? w_text(w, MSG_PLAIN_CONTAINER_DOWN, NULL)
-		       : w_name(w, reason_meaning_in(x->why.reason, w->lang));
+		       ? MESSAGE_PLAIN(PLAIN_CONTAINER_DOWN)
+		       : message_text(reason_meaning_in(x->why.reason, w->lang));
 }
 
 /* In order of time: the first stage, the main one, and those that took a quarter of the time. */
-static const char *outage_in_plain_words(struct writer *w, const struct window *x)
+static struct message outage_in_plain_words(struct writer *w, const struct window *x)
 {
-	const char *all = NULL, *last = "";
+	struct message all = MESSAGE_NONE, last = MESSAGE_EMPTY;
 	enum msg_id joint = MSG_R_FIRST_THEN;
 
 	for (size_t i = 0; i < x->why.n_stages; i++) {
 		const struct outage_stage *s = &x->why.stages[i];
-		const char *words;
+		struct message words;
 
 		if (i && s != window_main_stage(x) &&
 		    4 * s->ns < outage_length_ns(&x->outage))
 			continue;
 		words = stage_in_plain_words(w, x, s);
-		if (!all) {
+		if (!all.en) {
 			all = words;
-		} else if (strcmp(words, last) != 0) {
-			all = w_text(w, joint, VALUES(all, words));
+		} else if (strcmp(words.en, last.en) != 0) {
+			all = MESSAGE_OF(joint, all, words);
 			joint = MSG_PLAIN_THEN;
 		}
 		last = words;
 	}
-	return all ? all : main_reason_in_plain_words(w, x);
+	return all.en ? all : main_reason_in_plain_words(w, x);
 }
 
 static enum msg_id outage_effect(const struct window *x, bool is_partial)
@@ -235,12 +234,11 @@ static bool course_start_is_unseen(const struct findings *f, const struct course
 	       AVAILABILITY_NOTHING_TO_READ;
 }
 
-static const char *course_length_text(struct writer *w, const struct course *c,
-				      enum outage_form form)
+static struct message course_length_text(struct writer *w, const struct course *c,
+					 enum outage_form form)
 {
-	return w_take(w, sentence_with_user_wait(
-				 w->f, c->extent,
-				 message_outage(c->length_ns, c->bar_ns, form)));
+	return sentence_with_user_wait(w->f, c->extent,
+				       message_outage(c->length_ns, c->bar_ns, form));
 }
 
 static void course_set_outage(struct writer *w, struct course *c, struct span s,
@@ -258,7 +256,7 @@ static void course_set_outage(struct writer *w, struct course *c, struct span s,
 	c->is_partial = c->is_uneven &&
 			2 * window_total_ns(w->f, c->window, s) < worst->outage.ns;
 	if (course_start_is_unseen(w->f, c))
-		c->why = w_text(w, MSG_R_START_UNSEEN, VALUES(c->why));
+		c->why = MESSAGE(R_START_UNSEEN, c->why);
 	if (c->extent.from_ns + late_ns < s.from_ns && c->extent.to_ns <= s.to_ns &&
 	    !c->window->outage.open)
 		c->what = MSG_R_RESUMED;
@@ -276,7 +274,7 @@ static struct course course_of(struct writer *w, const struct answer_query *q, s
 	struct span s = span_without_next_outage(w->f, i, q->s);
 	struct availability_sum sum = availability_within(w->f, i, q->s);
 	struct scheduled_load load = answer_load_sum(w, q, i);
-	struct course c = {.workload = i, .why = ""};
+	struct course c = {.workload = i, .why = MESSAGE_EMPTY};
 	struct setbacks worst = {0};
 
 	setbacks_add(&worst, w->f, i, s);
@@ -287,7 +285,7 @@ static struct course course_of(struct writer *w, const struct answer_query *q, s
 	} else if (worst.nothing_to_read.to_ns > worst.nothing_to_read.from_ns) {
 		c.what = MSG_R_NOTHING_TO_READ;
 		c.extent = worst.nothing_to_read;
-		c.why = w_text(w, MSG_R_NONE_ACKED, NULL);
+		c.why = MESSAGE_PLAIN(R_NONE_ACKED);
 	} else if (sum.state == AVAILABILITY_NOT_MEASURED &&
 		   workload_lacks_outcomes(&w->f->workloads[i], q->s)) {
 		c.what = MSG_R_UNRECORDED;
@@ -314,7 +312,7 @@ static bool courses_match(const struct course *a, const struct course *b)
 {
 	bool are_outages = course_is_told_as_outage(a) && course_is_told_as_outage(b);
 
-	return (a->what == b->what || are_outages) && strcmp(a->why, b->why) == 0 &&
+	return (a->what == b->what || are_outages) && strcmp(a->why.en, b->why.en) == 0 &&
 	       a->is_open == b->is_open && a->extent.from_ns <= b->extent.to_ns &&
 	       b->extent.from_ns <= a->extent.to_ns;
 }
@@ -326,18 +324,17 @@ struct course_group {
 	int64_t last_end_ns;
 	struct ids workloads;
 	/* Their names, with a remark where only some partitions were out. */
-	struct names remarked;
+	struct message_list remarked;
 };
 
 static void course_group_add(struct writer *w, struct course_group *g,
 			     const struct course *c)
 {
 	enum msg_id what = c->what == g->longest.what ? c->what : MSG_R_NO_ANSWERS;
-	const char *name = w_client(w, c->workload);
+	struct message name = w_client(w, c->workload);
 
 	ids_add(&g->workloads, (int32_t)c->workload);
-	names_add(w, &g->remarked,
-		  c->is_partial ? w_text(w, MSG_C_IN_PART, VALUES(name)) : name);
+	message_list_add(&g->remarked, c->is_partial ? MESSAGE(C_IN_PART, name) : name);
 	if (c->length_ns > g->longest.length_ns)
 		g->longest = *c;
 	g->longest.what = what;
@@ -345,48 +342,46 @@ static void course_group_add(struct writer *w, struct course_group *g,
 		g->last_end_ns = c->extent.to_ns;
 }
 
-static const char *course_group_length(struct writer *w, const struct course_group *g)
+static struct message course_group_length(struct writer *w, const struct course_group *g)
 {
 	const struct course *c = &g->longest;
-	const char *length = course_length_text(w, c, OUTAGE_IN_PROSE);
+	struct message length = course_length_text(w, c, OUTAGE_IN_PROSE);
 
 	return !length_is_vague(c->length_ns, c->bar_ns) &&
 			       (c->is_uneven || g->workloads.len > 1)
-		       ? w_text(w, MSG_R_UP_TO, VALUES(length))
+		       ? MESSAGE(R_UP_TO, length)
 		       : length;
 }
 
 static void course_group_say(struct writer *w, const struct course_group *g)
 {
 	const struct course *c = &g->longest;
-	const char *n = w_form(g->workloads.len), *effect;
-	const char *from = w_when(w, c->extent.from_ns), *to = w_when(w, c->extent.to_ns);
-	const char *subject = c->what == MSG_R_NO_ANSWERS
-				      ? w_text(w, MSG_WHO_CLIENTS,
-					       VALUES(w_names(w, &g->remarked), n))
-				      : w_clients(w, &g->workloads);
+	struct message n = name_form(g->workloads.len), effect;
+	struct message from = w_when(w, c->extent.from_ns),
+		       to = w_when(w, c->extent.to_ns);
+	struct message subject = c->what == MSG_R_NO_ANSWERS
+					 ? MESSAGE(WHO_CLIENTS,
+						   message_list_and(&g->remarked), n)
+					 : w_clients(w, &g->workloads);
 
 	if (c->what == MSG_R_RESUMED) {
-		w_say(w, c->what,
-		      VALUES(subject, n, w_when(w, g->last_end_ns),
-			     course_group_length(w, g), c->why));
+		w_say(w, MESSAGE_OF(c->what, subject, n, w_when(w, g->last_end_ns),
+				    course_group_length(w, g), c->why));
 		return;
 	}
-	effect = w_text(w, c->what, VALUES(subject, n, from, to, c->why));
+	effect = MESSAGE_OF(c->what, subject, n, from, to, c->why);
 	if (!course_is_told_as_outage(c))
-		w_say_text(w, effect[strlen(effect) - 1] == '.'
-				      ? effect
-				      : w_keepf(w, "%s.", effect));
+		w_say_all(w, sentences_of(effect));
 	else if (c->is_open)
-		w_say(w, MSG_R_OUT_OPEN, VALUES(effect, from, c->why));
+		w_say(w, MESSAGE(R_OUT_OPEN, effect, from, c->why));
 	else
-		w_say(w, MSG_R_OUT,
-		      VALUES(effect, course_group_length(w, g), from, to, c->why));
+		w_say(w, MESSAGE(R_OUT, effect, course_group_length(w, g), from, to,
+				 c->why));
 }
 
-static const char *course_key(struct writer *w, const struct course *c)
+static bool course_is_new(struct writer *w, const struct course *c)
 {
-	return w_keepf(w, "outage %p", (const void *)c->window);
+	return w_first_time(w, "outage %p", (const void *)c->window);
 }
 
 /* The first of `all`, together with the later ones that match it. */
@@ -398,7 +393,7 @@ static void courses_say_first(struct writer *w, struct course *all, size_t len)
 	for (struct course *c = all; c < all + len; c++)
 		if (courses_match(&first, c)) {
 			course_group_add(w, &g, c);
-			(void)w_first_time(w, course_key(w, c));
+			(void)course_is_new(w, c);
 			c->what = MSG_COUNT;
 		}
 	course_group_say(w, &g);
@@ -417,11 +412,10 @@ static void courses_write_table(struct writer *w, const struct answer_query *q,
 
 		w_table_row(w,
 			    VALUES(w_client(w, c->workload),
-				   w_out_of(w, load.served, load.due),
-				   w_number(w, load.late),
-				   w_number(w, load.rejected + load.unknown),
+				   count_out_of(load.served, load.due), load.late,
+				   load.rejected + load.unknown,
 				   c->window ? course_length_text(w, c, OUTAGE_WITH_BAR)
-					     : "—"));
+					     : NO_VALUE));
 	}
 }
 
@@ -437,8 +431,8 @@ static void course_quote_group_log(struct writer *w, const struct answer_query *
 		const struct log_pattern_row *r = &w->f->log_patterns[i];
 
 		if (r->subject == LOG_ABOUT_GROUP && log_row_is_in(r, c->extent) &&
-		    strstr(r->line, w_keepf(w, " group %s ", group))) {
-			if (w_first_time(w, r->line))
+		    strstr(r->line, message_textf(" group %s ", group).en)) {
+			if (w_first_time(w, "%s", r->line))
 				evidence_log_line(w, q, r, c->extent);
 			return;
 		}
@@ -447,13 +441,13 @@ static void course_quote_group_log(struct writer *w, const struct answer_query *
 
 static void course_say_offsets_topic(struct writer *w, const struct course *c)
 {
-	const char *text = c->window && c->window->why.ns[REASON_COORDINATOR_GONE] &&
-					   w->plan->workloads[c->workload].group
-				   ? settings_offsets_text(w)
-				   : NULL;
+	struct message text = c->window && c->window->why.ns[REASON_COORDINATOR_GONE] &&
+					      w->plan->workloads[c->workload].group
+				      ? settings_offsets_text(w)
+				      : MESSAGE_NONE;
 
-	if (text && w_first_time(w, "offsets topic"))
-		w_say_text(w, text);
+	if (text.en && w_first_time(w, "offsets topic"))
+		w_say(w, text);
 }
 
 void answer_outage(struct writer *w, const struct answer_query *q)
@@ -476,7 +470,7 @@ void answer_outage(struct writer *w, const struct answer_query *q)
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		if (question_means(w, q, ANSWER_OUTAGE, i) &&
 		    !w->f->workloads[i].measurable && !w->f->workloads[i].perf)
-			w_say(w, MSG_NOT_MEASURABLE, VALUES(w_workload_name(w, i)));
+			w_say(w, MESSAGE(NOT_MEASURABLE, w_workload_name(w, i)));
 	if (question_means_all(w, q, ANSWER_OUTAGE))
 		w_say_all(w, story_watches_within(w->f, q->s));
 	free(all);
@@ -490,19 +484,14 @@ void answer_longest_outage(struct writer *w, const struct answer_query *q,
 
 	if (longest->window)
 		c = course_of(w, q, longest->window->workload);
-	is_new = c.window && w_first_time(w, course_key(w, &c));
+	is_new = c.window && course_is_new(w, &c);
 	if (is_new && !c.is_open && c.length_ns == (int64_t)longest->value)
-		w_say(w, MSG_C_LONGEST, NULL);
+		w_say(w, MESSAGE_PLAIN(C_LONGEST));
 	else if (longest->window)
-		w_say(w, MSG_C_LONGEST_TOLD,
-		      VALUES(w_client(w, longest->window->workload),
-			     w_take(w, sentence_with_user_wait(
-					       w->f, c.extent,
-					       message_copy(&longest->text)))));
+		w_say(w, MESSAGE(C_LONGEST_TOLD, w_client(w, longest->window->workload),
+				 sentence_with_user_wait(w->f, c.extent, longest->text)));
 	else
-		w_say(w, MSG_C_LONGEST_OTHER,
-		      VALUES(w_message(w, &longest->text),
-			     w_message(w, &longest->whose)));
+		w_say(w, MESSAGE(C_LONGEST_OTHER, longest->text, longest->whose));
 	if (is_new)
 		courses_say_first(w, &c, 1);
 }

@@ -42,21 +42,22 @@ static void output_quote(struct writer *w, struct output_digest *d)
 	size_t n = output_choose_kinds(d);
 
 	for (const struct output_kind *k = d->kinds; k < d->kinds + n; k++) {
-		const char *when = w_when(w, k->first->at_ns);
+		const char *when = w_plain(w, w_when(w, k->first->at_ns));
 
 		strbuf_addf(&text, "%s  %s\n", when,
-			    w_keep(w, output_line_shown(k->first)));
+			    (char *)message_pool_keep(output_line_shown(k->first)));
 		if (k->count > 1)
 			strbuf_addf(&text, "%*s  (%s)\n", (int)layout_width(when), "",
-				    w_take(w, sentence_output_alike(w->f, k)));
+				    w_plain(w, sentence_output_alike(w->f, k)));
 	}
 	w_fence(w, strbuf_text(&text));
 	strbuf_release(&text);
 }
 
 /* Adds its first new start and its first end within `s` to the sentence. */
-static const char *program_add_course(struct writer *w, const struct program_finding *p,
-				      struct span s, const char *text)
+static struct message program_add_course(struct writer *w,
+					 const struct program_finding *p, struct span s,
+					 struct message text)
 {
 	for (size_t i = 1, told = 0; i < p->n_spans && told < 2; i++) {
 		const struct program_span *x = &p->spans[i];
@@ -66,8 +67,8 @@ static const char *program_add_course(struct writer *w, const struct program_fin
 		    !(has_ended ||
 		      (x->state == PROGRAM_RUNS && x[-1].state != PROGRAM_IS_PAUSED)))
 			continue;
-		text = w_text(w, has_ended ? MSG_OUTPUT_ENDED : MSG_OUTPUT_RERUN,
-			      VALUES(text, w_when(w, x->from_ns)));
+		text = MESSAGE_OF(has_ended ? MSG_OUTPUT_ENDED : MSG_OUTPUT_RERUN, text,
+				  w_when(w, x->from_ns));
 		told++;
 	}
 	return text;
@@ -78,14 +79,13 @@ static void program_write_output(struct writer *w, const struct program_finding 
 {
 	struct output_digest d = program_output_within(&p->output, s);
 
-	const char *text = program_add_course(
-		w, p, s, w_take(w, sentence_output(message_text(p->plan->name), &d)));
+	struct message text = program_add_course(
+		w, p, s, sentence_output(message_text(p->plan->name), &d));
 
-	text = s.from_ns < w->f->begin_ns
-		       ? w_text(w, MSG_OUTPUT_BEFORE, VALUES(text))
-		       : w_text(w, MSG_OUTPUT_WITHIN,
-				VALUES(w_when(w, s.from_ns), w_when(w, s.to_ns), text));
-	(void)tree_add(w->tree, BLOCK_PARAGRAPH, "%s%c", text, d.len ? ':' : '.');
+	text = s.from_ns < w->f->begin_ns ? MESSAGE(OUTPUT_BEFORE, text)
+					  : MESSAGE(OUTPUT_WITHIN, w_when(w, s.from_ns),
+						    w_when(w, s.to_ns), text);
+	w_paragraph(w, MESSAGE_FILL(d.len ? "{0}:" : "{0}.", text));
 	if (d.len)
 		output_quote(w, &d);
 	free(d.kinds);
@@ -98,7 +98,7 @@ void programs_write_first_output(struct writer *w)
 				: (struct span){w->f->begin_ns, w->f->end_ns};
 
 	if (w->plan->n_programs)
-		w_paragraph(w, MSG_OUTPUT_TERMS, NULL);
+		w_paragraph(w, MESSAGE_PLAIN(OUTPUT_TERMS));
 	for (size_t i = 0; w->f->end_ns > w->f->begin_ns && i < w->plan->n_programs; i++)
 		program_write_output(w, &w->f->programs[i], s);
 }
@@ -109,34 +109,31 @@ void programs_say_stalls(struct writer *w, const struct answer_query *q)
 	struct message all;
 
 	if (question_means_all(w, q, ANSWER_OUTAGE) ||
-	    !w_first_time(w, w_keepf(w, "stalls %zu %zu", q->first, q->last)))
+	    !w_first_time(w, "stalls %zu %zu", q->first, q->last))
 		return;
 	all = findings_lack_traffic(w->f)
 		      ? MESSAGE_PLAIN(WATCH_NO_TOPIC)
 		      : sentences_join(story_watches_within(w->f, q->s));
 	if (all.en)
-		w_say(w, MSG_OUTPUT_BY_BROKERS, VALUES(w_take(w, all)));
+		w_say(w, MESSAGE(OUTPUT_BY_BROKERS, all));
 }
 
 void programs_say_totals(struct writer *w)
 {
-	struct names all = {0};
+	struct message_list all = {0};
 	size_t n = 0;
 
 	if (!programs_may_write(w) || findings_have_users_records(w->f))
 		return;
 	for (struct subject s = {0}; subject_next_written(w->f, &s);)
 		if (n++ < TOTALS_TOLD)
-			names_add(w, &all, w_take(w, sentence_topic_total(&s)));
+			message_list_add(&all, sentence_topic_total(&s));
 	if (n > TOTALS_TOLD)
-		names_add(
-			w, &all,
-			w_text(w, MSG_TOTALS_MORE, VALUES(w_number(w, n - TOTALS_TOLD))));
+		message_list_add(&all, MESSAGE(TOTALS_MORE, n - TOTALS_TOLD));
 	if (n)
-		w_say(w,
-		      w_first_time(w, "totals") ? MSG_TOTALS_COMPARE
-						: MSG_TOTALS_UNCHECKED,
-		      VALUES(w_names(w, &all)));
+		w_say(w, MESSAGE_OF(w_first_time(w, "totals") ? MSG_TOTALS_COMPARE
+							      : MSG_TOTALS_UNCHECKED,
+				    message_list_and(&all)));
 }
 
 /* Have all programs that may have this role finished at some time within `s`? Then a stall needs no fault. */
@@ -202,7 +199,7 @@ void answer_programs(struct writer *w, const struct answer_query *q)
 	if (!w->plan->n_programs ||
 	    !(question_has_answer(q, ANSWER_OUTAGE) ||
 	      question_has_answer(q, ANSWER_ERRORS)) ||
-	    (!w_first_time(w, w_keepf(w, "output %zu %zu", q->first, q->last)) &&
+	    (!w_first_time(w, "output %zu %zu", q->first, q->last) &&
 	     !question_names_program(w, q)))
 		return;
 	/* The wait of --step belongs to the step before it. */

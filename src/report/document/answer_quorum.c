@@ -17,36 +17,34 @@ const struct controller_span *controller_at_end(const struct findings *f, struct
 }
 
 /* "kafka2 (epoch 5)"; the first one explains the term. */
-static const char *controller_name(struct writer *w, const struct controller_span *c)
+static struct message controller_name(struct writer *w, const struct controller_span *c)
 {
-	return w_text(w,
-		      w_first_time(w, "epoch") ? MSG_R_EPOCH_FIRST : MSG_CONTROLLER_SPAN,
-		      VALUES(w_node_name(w, c->node), w_keepf(w, "%d", c->epoch)));
+	return MESSAGE_OF(w_first_time(w, "epoch") ? MSG_R_EPOCH_FIRST
+						   : MSG_CONTROLLER_SPAN,
+			  sentence_node(w->f, c->node), MESSAGE_FILL("{0}", c->epoch));
 }
 
-/* "": a majority may have been running. */
-static const char *quorum_shortage(struct writer *w, int64_t at_ns)
+/* Empty: a majority may have been running. */
+static struct message quorum_shortage(struct writer *w, int64_t at_ns)
 {
 	size_t voters = changes_voters_at(&w->f->changes, at_ns)->voters.len;
 	size_t running = voters_running_before(w->f, at_ns);
 
 	if (running >= quorum_majority(voters))
-		return "";
-	return w_text(w, MSG_R_FEW_VOTERS,
-		      VALUES(w_number(w, running), w_number(w, voters),
-			     w_number(w, quorum_majority(voters))));
+		return MESSAGE_EMPTY;
+	return MESSAGE(R_FEW_VOTERS, running, voters, quorum_majority(voters));
 }
 
 static void controller_say_none(struct writer *w, const struct controller_span *c,
 				struct span s)
 {
-	const char *from = w_when(w, c->from_ns), *why = quorum_shortage(w, s.to_ns);
+	struct message from = w_when(w, c->from_ns), why = quorum_shortage(w, s.to_ns);
 
 	if (c->to_ns >= w->f->end_ns)
-		w_say(w, MSG_R_NONE_TO_THE_END, VALUES(from, why));
+		w_say(w, MESSAGE(R_NONE_TO_THE_END, from, why));
 	else
-		w_say(w, MSG_R_NONE_ACTIVE, VALUES(from, w_when(w, c->to_ns), why));
-	if (*why)
+		w_say(w, MESSAGE(R_NONE_ACTIVE, from, w_when(w, c->to_ns), why));
+	if (*why.en)
 		settings_say_even_voters(w);
 }
 
@@ -61,15 +59,14 @@ static void controller_say_new(struct writer *w, const struct controller_span *c
 	if (without_ns && without_ns < NS_PER_S / 2 && before > w->f->controllers)
 		before--;
 	if (before->node >= 0 && before->node != c->node)
-		w_say(w, MSG_R_TOOK_OVER,
-		      VALUES(controller_name(w, c), w_when(w, c->from_ns),
-			     w_node_name(w, before->node)));
+		w_say(w,
+		      MESSAGE(R_TOOK_OVER, controller_name(w, c), w_when(w, c->from_ns),
+			      sentence_node(w->f, before->node)));
 	else if (without_ns)
-		w_say(w, MSG_R_ELECTED,
-		      VALUES(controller_name(w, c), w_when(w, c->from_ns),
-			     w_length(w, without_ns)));
+		w_say(w, MESSAGE(R_ELECTED, controller_name(w, c), w_when(w, c->from_ns),
+				 message_duration(without_ns)));
 	else
-		w_say(w, MSG_CONTROLLER_WAS, VALUES(controller_name(w, c)));
+		w_say(w, MESSAGE(CONTROLLER_WAS, controller_name(w, c)));
 }
 
 static void controllers_write_table(struct writer *w, const struct controller_span *first,
@@ -79,13 +76,11 @@ static void controllers_write_table(struct writer *w, const struct controller_sp
 	for (const struct controller_span *c = first;
 	     c <= last && c < first + CONTROLLERS_SHOWN; c++)
 		w_table_row(w, VALUES(w_when(w, c->from_ns), w_when(w, c->to_ns),
-				      c->node < 0
-					      ? w_text(w, MSG_STATE_NO_CONTROLLER, NULL)
-					      : w_take(w, sentence_controller(w->f, c))));
+				      c->node < 0 ? MESSAGE_PLAIN(STATE_NO_CONTROLLER)
+						  : sentence_controller(w->f, c)));
 	if (last - first >= CONTROLLERS_SHOWN)
-		w_paragraph(w, MSG_LEFT_OUT,
-			    VALUES(w_number(w, (uint64_t)(last - first) + 1 -
-						       CONTROLLERS_SHOWN)));
+		w_paragraph(w, MESSAGE(LEFT_OUT,
+				       (uint64_t)(last - first) + 1 - CONTROLLERS_SHOWN));
 }
 
 static bool controllers_are_partly_unknown(const struct controller_span *first,
@@ -103,7 +98,7 @@ void answer_controller(struct writer *w, const struct answer_query *q)
 	size_t changes = findings_controller_changes(w->f, q->s.from_ns, q->s.to_ns);
 
 	if (!w->f->observed) {
-		w_say(w, MSG_NOT_OBSERVED, NULL);
+		w_say(w, MESSAGE_PLAIN(NOT_OBSERVED));
 		return;
 	}
 	if (!first || !last || controllers_are_partly_unknown(first, last) ||
@@ -115,10 +110,9 @@ void answer_controller(struct writer *w, const struct answer_query *q)
 	if (last->node < 0)
 		controller_say_none(w, last, q->s);
 	else if (first == last)
-		w_say(w, MSG_CONTROLLER_SAME, VALUES(controller_name(w, last)));
+		w_say(w, MESSAGE(CONTROLLER_SAME, controller_name(w, last)));
 	else if (changes > 1)
-		w_say(w, MSG_R_CONTROLLERS,
-		      VALUES(w_number(w, changes), controller_name(w, last)));
+		w_say(w, MESSAGE(R_CONTROLLERS, changes, controller_name(w, last)));
 	else
 		controller_say_new(w, last);
 	if (last - first > 2)

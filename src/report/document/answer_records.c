@@ -12,21 +12,16 @@ static void story_add_lost(struct sentences *list, const char *who,
 			   const struct subject *s)
 {
 	if (s->tally.acked == 0)
-		sentences_add(list, 0, MESSAGE(LOST_NO_ACKS, message_text(who)));
+		sentences_add(list, 0, MESSAGE(LOST_NO_ACKS, who));
 	else if (s->tally.lost)
 		sentences_add(list, 0,
-			      MESSAGE(LOST_SOME, message_text(who),
-				      message_number(s->tally.lost),
-				      message_number(s->tally.acked)));
+			      MESSAGE(LOST_SOME, who, s->tally.lost, s->tally.acked));
 	else if (!s->tally.unverified)
-		sentences_add(list, 0,
-			      MESSAGE(LOST_NONE, message_text(who),
-				      message_number(s->tally.acked)));
+		sentences_add(list, 0, MESSAGE(LOST_NONE, who, s->tally.acked));
 	if (s->tally.unverified)
 		sentences_add(list, 0,
-			      MESSAGE(LOST_NOBODY_KNOWS, message_text(who),
-				      message_number(s->tally.acked),
-				      message_number(s->tally.unverified)));
+			      MESSAGE(LOST_NOBODY_KNOWS, who, s->tally.acked,
+				      s->tally.unverified));
 }
 
 /* Of the largest loss of a producer. */
@@ -51,31 +46,26 @@ struct sentences story_reconciliation(const struct findings *f, const struct sub
 
 	story_add_lost(&list, who, s);
 	for (size_t i = 0; i < wrong.len; i++)
-		sentences_add(&list, wrong.at[i].flags, message_copy(&wrong.at[i].text));
+		sentences_add(&list, wrong.at[i].flags, wrong.at[i].text);
 	sentences_release(&wrong);
 	if (!all)
 		story_add_loss_cause(&list, f, s);
 	if (!all && s->tally.rejected_found)
-		sentences_add(&list, 0,
-			      MESSAGE(STORY_WHY, message_text(who),
-				      MESSAGE(RECORDS_CONTRADICTION,
-					      message_number(s->tally.rejected_found))));
+		sentences_add(
+			&list, 0,
+			MESSAGE(STORY_WHY, who,
+				MESSAGE(RECORDS_CONTRADICTION, s->tally.rejected_found)));
 	if (s->tally.unaccounted)
 		sentences_add(&list, 0,
-			      MESSAGE(R_UNACCOUNTED, message_text(who),
-				      message_number(s->tally.unaccounted)));
+			      MESSAGE(R_UNACCOUNTED, who, s->tally.unaccounted));
 	if (s->tally.duplicated)
-		sentences_add(&list, 0,
-			      MESSAGE(DOUBLED_SOME, message_number(s->tally.duplicated),
-				      message_text(who)));
+		sentences_add(&list, 0, MESSAGE(DOUBLED_SOME, s->tally.duplicated, who));
 	else if (all && f->settled)
-		sentences_add(&list, 0, MESSAGE(DOUBLED_NONE, message_text(who)));
+		sentences_add(&list, 0, MESSAGE(DOUBLED_NONE, who));
 	if (s->tally.reordered)
-		sentences_add(&list, 0,
-			      MESSAGE(REORDERED_SOME, message_number(s->tally.reordered),
-				      message_text(who)));
+		sentences_add(&list, 0, MESSAGE(REORDERED_SOME, s->tally.reordered, who));
 	else if (all && f->settled)
-		sentences_add(&list, 0, MESSAGE(REORDERED_NONE, message_text(who)));
+		sentences_add(&list, 0, MESSAGE(REORDERED_NONE, who));
 	return list;
 }
 
@@ -107,26 +97,25 @@ bool question_is_of_load_test(const struct writer *w, const struct answer_query 
 	return n && n == load_tests && !question_means_all(w, q, ANSWER_RECONCILIATION);
 }
 
-static const char *own_clients_text(struct writer *w, const struct names *all)
+static struct message own_clients_text(const struct message_list *all)
 {
-	return w_text(w, MSG_OWNER_KCHAOS_NAMED,
-		      VALUES(w_names(w, all), w_form(all->len)));
+	return MESSAGE(OWNER_KCHAOS_NAMED, message_list_and(all), name_form(all->len));
 }
 
-const char *question_owner(struct writer *w, const struct answer_query *q)
+struct message question_owner(struct writer *w, const struct answer_query *q)
 {
-	struct names meant = {0};
+	struct message_list meant = {0};
 	bool is_own = true;
 
 	if (!question_has_answer(q, ANSWER_RECONCILIATION) ||
 	    question_means_all(w, q, ANSWER_RECONCILIATION))
-		return w_take(w, records_owner(w->f, ALL_SOURCES, NULL));
+		return records_owner(w->f, ALL_SOURCES, NULL);
 	for (struct subject s = {0}; subject_next(w->f, &s);)
 		if (question_means_subject(w, q, &s)) {
-			names_add(w, &meant, w_client(w, s.workload));
+			message_list_add(&meant, w_client(w, s.workload));
 			is_own &= s.source == SOURCE_LEDGER;
 		}
-	return is_own ? own_clients_text(w, &meant) : w_names(w, &meant);
+	return is_own ? own_clients_text(&meant) : message_list_and(&meant);
 }
 
 bool question_means_lost_data(const struct writer *w, const struct answer_query *q)
@@ -163,16 +152,12 @@ static void records_write_table(struct writer *w, const struct answer_query *q)
 	for (struct subject s = {0}; subject_next_of(w->f, SOURCE_LEDGER, &s);)
 		if (question_means(w, q, ANSWER_RECONCILIATION, s.workload))
 			w_table_row(
-				w,
-				VALUES(w_client(w, s.workload), w_number(w, s.tally.sent),
-				       w_number(w, s.tally.acked),
-				       w_take(w,
-					      story_verified_count(w->f, s.tally.lost)),
-				       w_number(w, s.tally.unverified),
-				       w_take(w, story_verified_count(
-							 w->f, s.tally.duplicated)),
-				       w_take(w, story_verified_count(
-							 w->f, s.tally.reordered))));
+				w, VALUES(w_client(w, s.workload), s.tally.sent,
+					  s.tally.acked,
+					  story_verified_count(w->f, s.tally.lost),
+					  s.tally.unverified,
+					  story_verified_count(w->f, s.tally.duplicated),
+					  story_verified_count(w->f, s.tally.reordered)));
 }
 
 static void answer_users_records(struct writer *w, const struct answer_query *q)
@@ -185,7 +170,7 @@ static void answer_users_records(struct writer *w, const struct answer_query *q)
 
 void answer_reconciliation(struct writer *w, const struct answer_query *q)
 {
-	struct names intact = {0};
+	struct message_list intact = {0};
 	size_t n_asked = 0;
 	uint64_t acked = 0;
 
@@ -199,7 +184,7 @@ void answer_reconciliation(struct writer *w, const struct answer_query *q)
 			continue;
 		n_asked++;
 		if (subject_verdict(w->f, &s, true) == VERDICT_PASS) {
-			names_add(w, &intact, w_client(w, s.workload));
+			message_list_add(&intact, w_client(w, s.workload));
 			acked += s.tally.acked;
 		} else {
 			w_say_all(w, story_reconciliation(w->f, &s, false));
@@ -211,8 +196,7 @@ void answer_reconciliation(struct writer *w, const struct answer_query *q)
 			w_say_all(w, sentences_of(sentence_transactions(w->f, x)));
 	}
 	if (intact.len)
-		w_say(w, MSG_R_INTACT,
-		      VALUES(w_number(w, acked), own_clients_text(w, &intact)));
+		w_say(w, MESSAGE(R_INTACT, acked, own_clients_text(&intact)));
 	answer_users_records(w, q);
 	if (q->question && !question_is_of_load_test(w, q))
 		programs_say_totals(w);
@@ -225,9 +209,9 @@ void answer_replicas(struct writer *w, UNUSED const struct answer_query *q)
 {
 	struct sentences all = story_replicas(w->f);
 
-	w_say_all(w, sentences_of(message_copy(&all.at[0].text)));
+	w_say_all(w, sentences_of(all.at[0].text));
 	for (size_t i = 1; i < all.len && i <= NAMES_SHOWN; i++)
-		w_sentence(w, message_copy(&all.at[i].text));
+		w_sentence(w, all.at[i].text);
 	sentences_release(&all);
 }
 
@@ -252,12 +236,10 @@ void answer_expectations(struct writer *w, const struct answer_query *q)
 			continue;
 		n++;
 		held += j->verdict == VERDICT_PASS && !j->is_accepted;
-		w_item(w, MSG_A_EXPECT_ROW,
-		       VALUES(w_quote(w, j->expect->text),
-			      w_take(w, j->is_accepted ? MESSAGE_PLAIN(ACCEPTED_TITLE)
-						       : sentence_verdict(j->verdict)),
-			      w_message(w, &j->observed)));
+		w_item(w, MESSAGE(A_EXPECT_ROW, message_code(j->expect->text),
+				  j->is_accepted ? MESSAGE_PLAIN(ACCEPTED_TITLE)
+						 : sentence_verdict(j->verdict),
+				  j->observed));
 	}
-	w_say(w, n ? MSG_A_EXPECT : MSG_A_EXPECT_NONE,
-	      VALUES(w_number(w, held), w_number(w, n)));
+	w_say(w, MESSAGE_OF(n ? MSG_A_EXPECT : MSG_A_EXPECT_NONE, held, n));
 }

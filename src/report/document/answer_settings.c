@@ -36,23 +36,21 @@ static enum msg_id property_meaning(const char *name)
 	return MSG_WHY_OTHER;
 }
 
-const char *property_meaning_text(struct writer *w, const struct workload_plan *p,
-				  const char *name)
+struct message property_meaning_text(struct writer *w, const struct workload_plan *p,
+				     const char *name)
 {
 	int64_t joined = workload_joined_batch_bytes(w->plan, &w->f->run->header.topology,
 						     p);
 
 	if (joined && property_meaning(name) == MSG_WHY_BATCH_SIZE)
-		return w_text(w, MSG_WHY_JOINED_BATCHES,
-			      VALUES(w_number(w, (uint64_t)joined)));
-	return w_text(w, property_meaning(name), NULL);
+		return MESSAGE(WHY_JOINED_BATCHES, joined);
+	return message_make(property_meaning(name), NULL);
 }
 
 static void setting_say(struct writer *w, const char *name, const char *value,
-			const char *meaning)
+			struct message meaning)
 {
-	w_say(w, MSG_R_SETTING,
-	      VALUES(w_quote(w, w_keepf(w, "%s=%s", name, value)), meaning));
+	w_say(w, MESSAGE(R_SETTING, MESSAGE_FILL("`{0}={1}`", name, value), meaning));
 }
 
 /* Those that kchaos has words for, with the values that applied. */
@@ -60,7 +58,7 @@ static void settings_say_workload(struct writer *w, const struct workload_plan *
 {
 	if (p->kind == WORKLOAD_PRODUCE)
 		setting_say(w, "acks", acks_name(p->acks),
-			    w_text(w, acks_meaning(p->acks), NULL));
+			    message_make(acks_meaning(p->acks), NULL));
 	for (size_t i = 0; i < p->config.len; i++) {
 		const struct param *x = &p->config.item[i];
 		const struct config_warning *change = workload_config_change(p, x->name);
@@ -77,34 +75,32 @@ void settings_say_even_voters(struct writer *w)
 	size_t voters = topology_voters(&w->f->run->header.topology);
 
 	if (voters && voters % 2 == 0 && w_first_time(w, "even voters"))
-		w_say(w, MSG_R_EVEN_VOTERS,
-		      VALUES(w_number(w, voters), w_number(w, voters - 1)));
+		w_say(w, MESSAGE(R_EVEN_VOTERS, voters, voters - 1));
 }
 
-const char *settings_offsets_text(struct writer *w)
+struct message settings_offsets_text(struct writer *w)
 {
 	int replicas = recorded_topic(w, OFFSETS_TOPIC).replication;
 
 	if (replicas == 1 && topology_brokers(&w->f->run->header.topology) > 1)
-		return w_text(w, MSG_R_OFFSETS_ONE, NULL);
+		return MESSAGE_PLAIN(R_OFFSETS_ONE);
 	if (replicas > 1 && w->plan->n_topics &&
 	    quorum_minority((size_t)replicas) <
 		    quorum_minority((size_t)w->plan->topics[0].replication))
-		return w_text(w, MSG_R_OFFSETS_FEWER,
-			      VALUES(w_number(w, (uint64_t)replicas)));
-	return NULL;
+		return MESSAGE(R_OFFSETS_FEWER, replicas);
+	return MESSAGE_NONE;
 }
 
 static void settings_list_weak_topics(struct writer *w)
 {
-	const char *offsets = settings_offsets_text(w);
+	struct message offsets = settings_offsets_text(w);
 
-	if (offsets)
-		(void)tree_add(w->tree, BLOCK_ITEM, "%s", offsets);
+	if (offsets.en)
+		w_item(w, offsets);
 	for (struct subject s = {0}; subject_next_watched(w->f, &s);)
 		if (s.kind == SUBJECT_TOPIC && s.is_active &&
 		    recorded_topic(w, s.watch->name).replication == 1)
-			w_item(w, MSG_R_ONE_REPLICA, VALUES(w_quote(w, s.watch->name)));
+			w_item(w, MESSAGE(R_ONE_REPLICA, message_code(s.watch->name)));
 }
 
 static void settings_say_tolerance(struct writer *w)
@@ -112,15 +108,15 @@ static void settings_say_tolerance(struct writer *w)
 	size_t list_at = w->tree->len,
 	       voters = topology_voters(&w->f->run->header.topology);
 
-	w_say(w, quorum_minority(voters) ? MSG_R_QUORUM_NEEDS : MSG_R_QUORUM_NEEDS_ALL,
-	      VALUES(w_number(w, quorum_majority(voters)), w_number(w, voters),
-		     w_number(w, quorum_minority(voters))));
+	w_say(w, MESSAGE_OF(quorum_minority(voters) ? MSG_R_QUORUM_NEEDS
+						    : MSG_R_QUORUM_NEEDS_ALL,
+			    quorum_majority(voters), voters, quorum_minority(voters)));
 	settings_say_even_voters(w);
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		w_sentence(w, sentence_tolerance(w->f, i));
 	settings_list_weak_topics(w);
 	if (w->tree->len > list_at)
-		w_say(w, MSG_R_BY_SETTINGS, NULL);
+		w_say(w, MESSAGE_PLAIN(R_BY_SETTINGS));
 }
 
 void answer_settings(struct writer *w, const struct answer_query *q)

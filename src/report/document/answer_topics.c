@@ -40,9 +40,10 @@ static size_t leaders_write_rows(struct writer *w, size_t topic, struct span s)
 
 	for (size_t i = 0; i < n && i < MOVES_LISTED; i++)
 		w_table_row(w, VALUES(w_when(w, moves[i].step->at_ns), w_topic(w, topic),
-				      w_keep(w, strbuf_detach(&moves[i].partitions)),
-				      w_node_name(w, moves[i].step->from),
-				      w_node_name(w, moves[i].step->node)));
+				      (char *)message_pool_keep(
+					      strbuf_detach(&moves[i].partitions)),
+				      sentence_node(w->f, moves[i].step->from),
+				      sentence_node(w->f, moves[i].step->node)));
 	return n > MOVES_LISTED ? n - MOVES_LISTED : 0;
 }
 
@@ -51,7 +52,7 @@ void answer_leaders(struct writer *w, const struct answer_query *q)
 	size_t moved = 0, all = 0, left_out = 0, table_at = w->tree->len;
 
 	if (!w->f->observed) {
-		w_say(w, MSG_NOT_OBSERVED, NULL);
+		w_say(w, MESSAGE_PLAIN(NOT_OBSERVED));
 		return;
 	}
 	HEAD(w, MSG_T_FROM, MSG_T_TOPIC, MSG_T_PARTITIONS, MSG_T_OLD_LEADER,
@@ -65,12 +66,12 @@ void answer_leaders(struct writer *w, const struct answer_query *q)
 		left_out += leaders_write_rows(w, i, q->s);
 	}
 	if (left_out)
-		w_paragraph(w, MSG_LEFT_OUT, VALUES(w_number(w, left_out)));
+		w_paragraph(w, MESSAGE(LEFT_OUT, left_out));
 	if (!moved)
 		tree_cut(w->tree, table_at);
 	if (all)
-		w_say(w, moved ? MSG_R_LEADERS_MOVED : MSG_R_LEADERS_STAYED,
-		      VALUES(w_number(w, moved), w_number(w, all)));
+		w_say(w, MESSAGE_OF(moved ? MSG_R_LEADERS_MOVED : MSG_R_LEADERS_STAYED,
+				    moved, all));
 }
 
 /* ---- ISR ---- */
@@ -126,17 +127,15 @@ static void isr_course_say(struct writer *w, const struct isr_course *c, bool is
 			     : c->has_changed    ? MSG_R_ISR_SAME_AGAIN
 						 : MSG_R_ISR_SAME;
 
-	w_say_text(w,
-		   w_keepf(w, "%s%s%s.",
-			   w_text(w, change,
-				  VALUES(w_number(w, dipped ? c->lowest : c->begin),
-					 w_number(w, c->end), w_form(c->partitions))),
-			   c->missing.len ? w_text(w, MSG_R_ISR_MISSING,
-						   VALUES(w_node_names(w, &c->missing)))
-					  : "",
-			   c->is_stale ? w_text(w, MSG_R_ISR_STALE, NULL)
-			   : is_frozen ? w_text(w, MSG_R_ISR_FROZEN, NULL)
-				       : ""));
+	w_say(w, MESSAGE_FILL("{0}{1}{2}.",
+			      MESSAGE_OF(change, dipped ? c->lowest : c->begin, c->end,
+					 name_form(c->partitions)),
+			      c->missing.len ? MESSAGE(R_ISR_MISSING,
+						       w_node_names(w, &c->missing))
+					     : MESSAGE_EMPTY,
+			      c->is_stale ? MESSAGE_PLAIN(R_ISR_STALE)
+			      : is_frozen ? MESSAGE_PLAIN(R_ISR_FROZEN)
+					  : MESSAGE_EMPTY));
 }
 
 void answer_isr(struct writer *w, const struct answer_query *q)
@@ -146,7 +145,7 @@ void answer_isr(struct writer *w, const struct answer_query *q)
 	const struct controller_span *active = controller_at_end(w->f, q->s);
 
 	if (!w->f->observed) {
-		w_say(w, MSG_NOT_OBSERVED, NULL);
+		w_say(w, MESSAGE_PLAIN(NOT_OBSERVED));
 		return;
 	}
 	for (size_t i = 0; i < w->plan->n_topics; i++) {
@@ -162,8 +161,8 @@ void answer_isr(struct writer *w, const struct answer_query *q)
 
 /* ---- what partitions and replicas are for ---- */
 
-/* ", and 3 brokers share the load as their leaders"; "": one did, or it is not known. */
-static const char *topic_leaders_text(struct writer *w, size_t topic, int64_t at_ns)
+/* ", and 3 brokers share the load as their leaders"; empty: one did, or it is not known. */
+static struct message topic_leaders_text(struct writer *w, size_t topic, int64_t at_ns)
 {
 	struct ids leaders = {0};
 	size_t n;
@@ -177,7 +176,7 @@ static const char *topic_leaders_text(struct writer *w, size_t topic, int64_t at
 	}
 	n = leaders.len;
 	ids_release(&leaders);
-	return n > 1 ? w_text(w, MSG_R_LED_BY, VALUES(w_number(w, n))) : "";
+	return n > 1 ? MESSAGE(R_LED_BY, n) : MESSAGE_EMPTY;
 }
 
 void answer_partitions(struct writer *w, const struct answer_query *q)
@@ -191,13 +190,14 @@ void answer_partitions(struct writer *w, const struct answer_query *q)
 		    !topic_is_known(t))
 			continue;
 		any_with_several |= t->partitions > 1;
-		w_say(w, t->partitions > 1 ? MSG_R_PARTITIONS : MSG_R_ONE_PARTITION,
-		      VALUES(w_topic(w, i), w_number(w, (uint64_t)t->partitions),
-			     topic_leaders_text(w, i, q->s.to_ns - 1)));
+		w_say(w, MESSAGE_OF(t->partitions > 1 ? MSG_R_PARTITIONS
+						      : MSG_R_ONE_PARTITION,
+				    w_topic(w, i), t->partitions,
+				    topic_leaders_text(w, i, q->s.to_ns - 1)));
 		evidence_topic(w, q, i);
 	}
 	if (any_with_several)
-		w_say(w, MSG_R_IF_ONE_PARTITION, NULL);
+		w_say(w, MESSAGE_PLAIN(R_IF_ONE_PARTITION));
 }
 
 void answer_replication(struct writer *w, const struct answer_query *q)
@@ -210,16 +210,14 @@ void answer_replication(struct writer *w, const struct answer_query *q)
 		if (!question_means_topic(w, q, ANSWER_REPLICATION, i) ||
 		    !topic_is_known(t))
 			continue;
-		w_say(w, copies > 1 ? MSG_R_REPLICATION : MSG_R_ONE_REPLICA,
-		      VALUES(w_topic(w, i), w_number(w, copies),
-			     w_number(w, copies - 1)));
+		w_say(w, MESSAGE_OF(copies > 1 ? MSG_R_REPLICATION : MSG_R_ONE_REPLICA,
+				    w_topic(w, i), copies, copies - 1));
 		if (w_first_time(w, "ISR"))
-			w_say(w, MSG_R_ISR_IS, NULL);
+			w_say(w, MESSAGE_PLAIN(R_ISR_IS));
 		least = topic_min_isr_at(&w->f->run->settings, t->name, copies,
 					 q->s.from_ns);
 		if (least.source)
-			w_say(w, MSG_R_MIN_ISR,
-			      VALUES(w_number(w, (uint64_t)least.value)));
+			w_say(w, MESSAGE(R_MIN_ISR, least.value));
 		evidence_topic(w, q, i);
 	}
 }

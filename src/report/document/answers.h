@@ -116,11 +116,11 @@ enum verdict health_at_end(struct writer *w, const struct answer_query *q);
 answer_fn answer_settings;
 /* Each says what is wrong with this setting, if anything is; the first one once in a document. */
 void settings_say_even_voters(struct writer *w);
-const char *settings_offsets_text(struct writer *w); /* or NULL */
+struct message settings_offsets_text(struct writer *w); /* or none */
 enum msg_id acks_meaning(enum acks acks);
 /* Of a property in the `config` of a workload. */
-const char *property_meaning_text(struct writer *w, const struct workload_plan *p,
-				  const char *name);
+struct message property_meaning_text(struct writer *w, const struct workload_plan *p,
+				     const char *name);
 
 /* answer_records.c */
 answer_fn answer_reconciliation, answer_replicas, answer_expectations;
@@ -131,7 +131,7 @@ bool question_is_of_load_test(const struct writer *w, const struct answer_query 
 /* Have the user's topics lost records, and is it about these, too? */
 bool question_means_lost_data(const struct writer *w, const struct answer_query *q);
 /* See records_owner(): of those that records_verdict() judges. */
-const char *question_owner(struct writer *w, const struct answer_query *q);
+struct message question_owner(struct writer *w, const struct answer_query *q);
 /* What is to be said of the records of one producer; with `all`, also what is not wrong. */
 struct sentences story_reconciliation(const struct findings *f, const struct subject *s,
 				      bool all);

@@ -33,7 +33,7 @@ static int phase_notes(const struct canvas *c, struct strbuf *out)
 
 		if (!c->w->f->phases[i].begun || canvas_phase_fits(c, i))
 			continue;
-		text = w_keepf(c->w, "%s; ", w_phase_title(c->w, i));
+		text = message_textf("%s; ", w_phase_title(c->w, i)).en;
 		if (lines == 0 || at + canvas_text_width(text) > NOTE_LETTERS) {
 			strbuf_addstr(out, lines++ ? "\n" : "");
 			at = 0;
@@ -72,7 +72,8 @@ static void chart_draw_title(struct canvas *c)
 		c,
 		"set label %s at screen %.6f, screen %.6f left noenhanced font ',13'\n",
 		c->w->n_runs > 1
-			? w_keepf(c->w, "%s — %s", title, loaded_run_name(c->w->loaded))
+			? message_textf("%s — %s", title, loaded_run_name(c->w->loaded))
+				  .en
 			: title,
 		16.0 / (double)CHART_WIDTH, canvas_screen_y(c, c->top + 16));
 	c->top += TITLE;
@@ -104,22 +105,23 @@ static void chart_draw_keys(struct canvas *c, enum msg_id rows, const struct leg
 	canvas_write(
 		c,
 		"set label %s at screen %.6f, screen %.6f left noenhanced font ',10'\n",
-		w_text(c->w, rows, NULL), 16.0 / (double)CHART_WIDTH,
+		phrase_template(rows, c->w->lang), 16.0 / (double)CHART_WIDTH,
 		canvas_screen_y(c, c->top + 9));
 	for (size_t i = 0; i < l->len; i++) {
 		const char *ink = lane_ink(l->key[i].look);
-		struct names states = {0};
+		struct message_list states = {0};
 		size_t last = i;
 
 		/* Some looks share a colour. */
 		for (size_t k = 0; k < l->len; k++)
 			if (strcmp(lane_ink(l->key[k].look), ink) == 0) {
-				names_add(c->w, &states,
-					  w_text(c->w, l->key[k].state, NULL));
+				message_list_add(&states,
+						 message_make(l->key[k].state, NULL));
 				last = k;
 			}
 		if (last == i)
-			x = legend_item(c, x, ink, w_names_with(c->w, &states, ", "));
+			x = legend_item(c, x, ink,
+					w_plain(c->w, message_list_join(&states, ", ")));
 	}
 	c->top += LEGEND / 3;
 }
@@ -185,7 +187,6 @@ static void chart_write_preamble(const struct canvas *c, enum picture kind)
 				 "set tics font ',10' textcolor rgb '" INK_TEXT "'\n");
 }
 
-/* A writer for each run: what names it keeps is needed until the script is complete. */
 static int chart_height(const struct report_request *t)
 {
 	int height = 0;
@@ -385,8 +386,8 @@ void write_char_timeline(struct writer *w)
 	struct char_chart c = char_chart_make(w->f, 0, COLUMNS, w->lang);
 
 	if (c.cells) {
-		w_paragraph(w, MSG_CHART_STRIP,
-			    VALUES(w->no_chart, w_length(w, c.cell_ns), c.legend));
+		w_paragraph(w, MESSAGE(CHART_STRIP, w->no_chart,
+				       message_duration(c.cell_ns), c.legend));
 		w_fence(w, c.lines);
 	}
 	free(c.lines);

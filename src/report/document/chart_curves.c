@@ -160,7 +160,7 @@ static void curve_begin_panel(struct canvas *c, bool numbered, enum msg_id y_lab
 		"set ylabel %s offset character -1,0 noenhanced\n"
 		"set key at graph 1,1.22 right top horizontal noenhanced samplen 1.5 font "
 		"',10'\n",
-		w_text(c->w, y_label, NULL));
+		phrase_template(y_label, c->w->lang));
 }
 
 static void curve_draw_rates(struct canvas *c, bool is_log)
@@ -202,7 +202,7 @@ static void latency_curve(const struct canvas *c, size_t i)
 			"$l%zu using (($1+$2)/2):3:1:2:3:4 with boxxyerror fs transparent "
 			"solid 0.3 noborder fc rgb %s title %s, "
 			"'' using 1:3 with steps lw 1.6 lc rgb %s notitle",
-			i, ink, w_text(c->w, MSG_G_BAND, VALUES(who)), ink);
+			i, ink, w_plain(c->w, MESSAGE(G_BAND, who)), ink);
 }
 
 static void curve_draw_latencies(struct canvas *c)
@@ -213,7 +213,7 @@ static void curve_draw_latencies(struct canvas *c)
 	canvas_write(c,
 		     "set xlabel %s noenhanced\nset logscale y\nset yrange [0.1:*]\n"
 		     "set ytics autofreq scale 0.5 format '%%g'\n",
-		     w_text(c->w, MSG_G_SECONDS, NULL));
+		     phrase_template(MSG_G_SECONDS, c->w->lang));
 	for (size_t i = 0; i < c->w->plan->n_workloads; i++) {
 		if (!has_curve(c->w, i))
 			continue;

@@ -115,16 +115,13 @@ static void chart_draw_actions(const struct canvas *c)
 
 	for (const struct action_finding *a = c->w->f->actions;
 	     c->w->f->n_actions && a < c->w->f->actions + c->w->f->n_actions; a++) {
-		struct message m;
 		const char *text;
 		double from_s, width_s;
 		size_t row;
 
 		if (!canvas_shows_action(c->w->f, a))
 			continue;
-		m = sentence_action_done(c->w->f, a);
-		text = w_keepf(c->w, "%s", message_in(&m, c->w->lang));
-		message_release(&m);
+		text = w_plain(c->w, sentence_action_done(c->w->f, a));
 		from_s = canvas_seconds(c, a->requested_ns);
 		width_s = (double)(canvas_text_width(text) + 1) * letter_s;
 		if (from_s + width_s > right_s)
@@ -155,13 +152,14 @@ static void chart_draw_bar(const struct canvas *c, const struct row_bar *b, doub
 		     chart_draw_text(c, b, y, message_in(&b->text, c->w->lang), ink)))
 		return;
 	if (b->state != MSG_COUNT)
-		(void)chart_draw_text(c, b, y, w_text(c->w, b->state, NULL), ink);
+		(void)chart_draw_text(c, b, y, phrase_template(b->state, c->w->lang),
+				      ink);
 	else if (b->value >= 0)
 		(void)chart_draw_text(
 			c, b, y,
 			b->look == LOOK_NAMED
 				? topology_name(&c->w->f->run->header.topology, b->value)
-				: w_keepf(c->w, "%d", b->value),
+				: message_signed(b->value).en,
 			ink);
 }
 
@@ -213,9 +211,9 @@ static void chart_draw_isr(const struct canvas *c, const struct timeline_row *r,
 		canvas_box(c, canvas_seconds(c, b.from_ns), canvas_seconds(c, b.to_ns),
 			   y - half, y + half, looks[look].ink);
 		if (b.value >= 0 && look != LOOK_UNKNOWN &&
-		    !chart_draw_text(c, &b, y, w_keepf(c->w, "ISR %d", b.value),
+		    !chart_draw_text(c, &b, y, message_textf("ISR %d", b.value).en,
 				     looks[look].text_ink))
-			(void)chart_draw_text(c, &b, y, w_keepf(c->w, "%d", b.value),
+			(void)chart_draw_text(c, &b, y, message_signed(b.value).en,
 					      looks[look].text_ink);
 	}
 }
@@ -229,9 +227,9 @@ static const char *chart_row_label(const struct canvas *c, const struct timeline
 					    [WORKLOAD_REQUEST] = MSG_G_CLIENT};
 
 	if (r->kind == ROW_WORKLOAD)
-		return w_text(c->w, kinds[c->w->plan->workloads[index].kind],
-			      VALUES(r->name));
-	return w_keep(c->w, timeline_row_label(r, c->w->lang));
+		return w_plain(c->w, MESSAGE_OF(kinds[c->w->plan->workloads[index].kind],
+						r->name));
+	return message_pool_keep(timeline_row_label(r, c->w->lang));
 }
 
 static void chart_draw_row(const struct canvas *c, enum row_kind kind, size_t index,

@@ -6,14 +6,15 @@ static void phases_and_actions(struct writer *w, struct timed_texts *all)
 {
 	for (size_t i = 0; i < w->plan->n_phases; i++)
 		if (w->f->phases[i].begun)
-			timed_texts_add(w, all, w->f->phases[i].begin_ns, MSG_E_PHASE,
-					VALUES(w_name(w, w_phase_title(w, i))));
+			timed_texts_add(all, w->f->phases[i].begin_ns,
+					MESSAGE(E_PHASE, w_phase_title(w, i)));
 	for (size_t i = 0; i < w->f->n_actions; i++) {
 		const struct action_finding *a = &w->f->actions[i];
 
 		if (!a->failed && a->nodes.len)
-			timed_texts_add(w, all, a->effective_ns, MSG_E_ACTION,
-					VALUES(a->kind, w_node_names(w, &a->nodes)));
+			timed_texts_add(
+				all, a->effective_ns,
+				MESSAGE(E_ACTION, a->kind, w_node_names(w, &a->nodes)));
 	}
 }
 
@@ -30,10 +31,10 @@ static void chronology_add_row(struct writer *w, struct timed_texts *all,
 			       enum row_kind kind, size_t index)
 {
 	struct timeline_row r = timeline_row_make(w->f, kind, index);
-	const char *who = w_name(w, kind == ROW_YOURS
-					    ? w_keep(w, timeline_row_label(&r, w->lang))
-				    : r.name ? r.name
-					     : message_in(&r.what, w->lang));
+	struct message who = message_text(
+		kind == ROW_YOURS ? message_pool_keep(timeline_row_label(&r, w->lang))
+		: r.name          ? r.name
+				  : message_in(&r.what, w->lang));
 	enum msg_id usual = kind == ROW_NODE    ? MSG_E_NODE_UP
 			    : kind == ROW_YOURS ? MSG_LANE_WORKS_AGAIN
 						: MSG_E_SERVED;
@@ -42,18 +43,19 @@ static void chronology_add_row(struct writer *w, struct timed_texts *all,
 		const struct row_bar *b = &r.bars[i];
 
 		if (!bar_is_usual(b))
-			timed_texts_add(w, all, b->from_ns, MSG_P_OF,
-					VALUES(who, b->state == MSG_COUNT
-							    ? w_message(w, &b->text)
-							    : w_text(w, b->state, NULL)));
+			timed_texts_add(all, b->from_ns,
+					MESSAGE(P_OF, who,
+						b->state == MSG_COUNT
+							? b->text
+							: message_make(b->state, NULL)));
 		else if (i > 0 && !bar_is_usual(b - 1))
-			timed_texts_add(w, all, b->from_ns,
-					b[-1].look == LOOK_IDLE ? MSG_E_READS : usual,
-					VALUES(who));
+			timed_texts_add(
+				all, b->from_ns,
+				MESSAGE_OF(b[-1].look == LOOK_IDLE ? MSG_E_READS : usual,
+					   who));
 		if (kind == ROW_WORKLOAD && i + 1 == r.len && b->look >= LOOK_SILENT &&
 		    b->look <= LOOK_DOWN)
-			timed_texts_add(w, all, b->to_ns, MSG_E_NEVER_SERVED,
-					VALUES(who));
+			timed_texts_add(all, b->to_ns, MESSAGE(E_NEVER_SERVED, who));
 	}
 	timeline_row_release(&r);
 }
@@ -69,7 +71,7 @@ static void chronology_add_replicas(struct writer *w, struct timed_texts *all)
 {
 	for (size_t i = 0; w->f->observed && i < w->plan->n_topics; i++) {
 		const struct topic_finding *t = &w->f->topics[i];
-		const char *topic = w_name(w, w->plan->topics[i].name);
+		const char *topic = w->plan->topics[i].name;
 
 		for (size_t k = 1; k < t->n_steps; k++) {
 			const struct isr_step *s = &t->steps[k];
@@ -78,9 +80,10 @@ static void chronology_add_replicas(struct writer *w, struct timed_texts *all)
 			if (full == (s[-1].in_sync == s[-1].replicas) ||
 			    s->at_ns < w->f->begin_ns)
 				continue;
-			timed_texts_add(w, all, s->at_ns,
-					full ? MSG_E_ISR_FULL : MSG_E_ISR_SHORT,
-					VALUES(topic, w_number(w, s->replicas)));
+			timed_texts_add(
+				all, s->at_ns,
+				MESSAGE_OF(full ? MSG_E_ISR_FULL : MSG_E_ISR_SHORT, topic,
+					   s->replicas));
 		}
 	}
 }
@@ -98,7 +101,7 @@ void write_chronology(struct writer *w)
 	timed_texts_sort(&all);
 	w_part_begin(w, "chronology");
 	w_heading(w, MSG_H_CHRONOLOGY);
-	w_paragraph(w, MSG_CHRONOLOGY, NULL);
+	w_paragraph(w, MESSAGE_PLAIN(CHRONOLOGY));
 	timed_texts_write(w, &all);
 	tree_close(w->tree);
 }

@@ -11,9 +11,9 @@
 
 #include <inttypes.h>
 
-const char *expectation_scope(struct writer *w, const struct expect_result *j)
+struct message expectation_scope(struct writer *w, const struct expect_result *j)
 {
-	return j->expect->phase < 0 ? w_text(w, MSG_WHOLE_RUN, NULL)
+	return j->expect->phase < 0 ? MESSAGE_PLAIN(WHOLE_RUN)
 				    : w_phase_name(w, (size_t)j->expect->phase);
 }
 
@@ -24,18 +24,16 @@ void write_expectations(struct writer *w)
 	w_part_begin(w, "expectations");
 	w_heading(w, MSG_H_EXPECTATIONS);
 	if (v->len == 0) {
-		w_paragraph(w, MSG_NO_EXPECTATIONS, NULL);
+		w_paragraph(w, MESSAGE_PLAIN(NO_EXPECTATIONS));
 	} else {
 		HEAD(w, MSG_T_VERDICT, MSG_T_PHASE, MSG_T_EXPECTED, MSG_T_OBSERVED);
 		for (size_t i = 0; i < v->len; i++)
-			w_table_row(
-				w, VALUES(w_take(w, sentence_verdict(
-							    v->expect_result[i].verdict)),
-					  expectation_scope(w, &v->expect_result[i]),
-					  w_quote(w, v->expect_result[i].expect->text),
-					  w_take(w, sentence_observed(
-							    v, &v->expect_result[i],
-							    false))));
+			w_table_row(w,
+				    VALUES(sentence_verdict(v->expect_result[i].verdict),
+					   expectation_scope(w, &v->expect_result[i]),
+					   message_code(v->expect_result[i].expect->text),
+					   sentence_observed(v, &v->expect_result[i],
+							     false)));
 	}
 	tree_close(w->tree);
 }
@@ -45,16 +43,15 @@ static void conclusion_write_controllers(struct writer *w)
 	int64_t without = 0;
 
 	if (w->f->controller_changes)
-		w_item(w, MSG_C_CONTROLLER,
-		       VALUES(w_number(w, w->f->controller_changes)));
+		w_item(w, MESSAGE(C_CONTROLLER, w->f->controller_changes));
 	else
-		w_item(w, MSG_C_CONTROLLER_NO, NULL);
+		w_item(w, MESSAGE_PLAIN(C_CONTROLLER_NO));
 	for (size_t i = 0; i < w->f->n_controllers; i++)
 		if (w->f->controllers[i].node < 0 && !w->f->controllers[i].is_unknown)
 			without += w->f->controllers[i].to_ns -
 				   w->f->controllers[i].from_ns;
 	if (without > 0)
-		w_item(w, MSG_C_NO_QUORUM, VALUES(w_length(w, without)));
+		w_item(w, MESSAGE(C_NO_QUORUM, message_duration(without)));
 	w_sentences(w, story_stale_controllers(w->f));
 }
 
@@ -69,20 +66,19 @@ static void replicas_in_sync(struct writer *w)
 	if (!c || c->replicas == 0)
 		return;
 	if (c->in_sync == c->replicas)
-		w_item(w, MSG_C_ALL_SYNC, VALUES(w_number(w, c->replicas)));
+		w_item(w, MESSAGE(C_ALL_SYNC, c->replicas));
 	else
-		w_item(w, MSG_C_NOT_SYNC,
-		       VALUES(w_number(w, c->in_sync), w_number(w, c->replicas)));
+		w_item(w, MESSAGE(C_NOT_SYNC, c->in_sync, c->replicas));
 }
 
 static void conclusion_write_details(struct writer *w)
 {
-	w_paragraph(w, MSG_Q_DETAILS, NULL);
+	w_paragraph(w, MESSAGE_PLAIN(Q_DETAILS));
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
 		if (w->f->workloads[i].perf)
 			w_sentences(w, story_throughput(w->f, i, true));
 		else if (!w->f->workloads[i].measurable)
-			w_item(w, MSG_NOT_MEASURABLE, VALUES(w_workload_name(w, i)));
+			w_item(w, MESSAGE(NOT_MEASURABLE, w_workload_name(w, i)));
 		else
 			w_sentence(w, sentence_availability(w->f, i, -1));
 	}
@@ -123,7 +119,7 @@ static void appendix_write_commands(struct writer *w)
 	shell_append_quoted(&text, w->loaded->dir);
 	strbuf_addf(&text, " --format md --verbose%s -o details.md\n",
 		    w->lang == LANG_RU ? " --lang ru" : "");
-	w_paragraph(w, MSG_REPEAT_COMMANDS, NULL);
+	w_paragraph(w, MESSAGE_PLAIN(REPEAT_COMMANDS));
 	w_fence(w, strbuf_text(&text));
 	strbuf_release(&text);
 }
@@ -137,7 +133,8 @@ static void appendix_write_environment(struct writer *w)
 		const struct param *x = &all->item[i];
 		const char *label = label_in(x->name, w->lang);
 
-		w_table_row(w, VALUES(label == x->name ? w_recorded(w, label) : label,
+		w_table_row(w, VALUES(label == x->name ? w_recorded(w, label)
+						       : message_text(label),
 				      w_recorded(w, x->text)));
 	}
 }
@@ -158,11 +155,9 @@ void write_appendix(struct writer *w)
 			       message_in(&zero, w->lang));
 	(void)clock_format_wall(wall, sizeof(wall), h->wall_start_ns);
 	if (zero.en)
-		w_paragraph(w, MSG_MADE_BY_ALONE, VALUES(w_name(w, h->kchaos)));
+		w_paragraph(w, MESSAGE(MADE_BY_ALONE, h->kchaos));
 	else
-		w_paragraph(w, MSG_MADE_BY,
-			    VALUES(w_name(w, h->kchaos),
-				   w_keepf(w, "%.10s %.8s", wall, wall + 11)));
-	message_release(&zero);
+		w_paragraph(w, MESSAGE(MADE_BY, h->kchaos,
+				       message_textf("%.10s %.8s", wall, wall + 11)));
 	tree_close(w->tree);
 }

@@ -28,17 +28,16 @@ static void details_topic_isr(struct writer *w, const struct answer_query *q, si
 	const struct topic_finding *t = &w->f->topics[i];
 	const struct isr_step *a = isr_step_at(t, q->s.from_ns + 1);
 	const struct isr_step *b = isr_step_at(t, q->s.to_ns);
-	const char *topic = w_name(w, w->plan->topics[i].name);
+	struct message topic = message_text(w->plan->topics[i].name);
 
 	if (!a || !b)
 		return;
-	w_item(w, MSG_ISR_TOPIC,
-	       VALUES(topic, w_number(w, a->in_sync), w_number(w, a->replicas),
-		      w_number(w, b->in_sync), w_number(w, b->replicas)));
+	w_item(w, MESSAGE(ISR_TOPIC, topic, a->in_sync, a->replicas, b->in_sync,
+			  b->replicas));
 	if (b->leaderless)
-		w_item(w, MSG_LEADERLESS, VALUES(w_number(w, b->leaderless)));
+		w_item(w, MESSAGE(LEADERLESS, b->leaderless));
 	if (b->stale)
-		w_item(w, MSG_ISR_STALE, VALUES(topic));
+		w_item(w, MESSAGE(ISR_STALE, topic));
 }
 
 void details_isr(struct writer *w, const struct answer_query *q)
@@ -49,7 +48,7 @@ void details_isr(struct writer *w, const struct answer_query *q)
 		if (answer_covers_topic(w, q, i))
 			details_topic_isr(w, q, i);
 	if (phase_ends_without_controller(w->f, &w->f->phases[q->last]))
-		w_item(w, MSG_ISR_FROZEN, NULL);
+		w_item(w, MESSAGE_PLAIN(ISR_FROZEN));
 }
 
 void details_log(struct writer *w, const struct answer_query *q)
@@ -61,7 +60,7 @@ void details_log(struct writer *w, const struct answer_query *q)
 
 		if (!answer_means_node(w, q, q->answer, i))
 			continue;
-		w_item(w, MSG_A_LOG, VALUES(w_name(w, t->nodes[i].name)));
+		w_item(w, MESSAGE(A_LOG, t->nodes[i].name));
 		if (write_log_rows(w, q->s, t->nodes[i].id) == 0)
 			tree_cut(w->tree, before);
 	}

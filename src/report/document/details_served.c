@@ -35,26 +35,26 @@ static struct load_sum details_sum_load(const struct writer *w,
 /* Only the part of an outage that is in the question's phases has been counted. */
 static void details_outage_extent(struct writer *w, const struct setbacks *s)
 {
-	const char *from = w_when(w, s->extent.from_ns), *to = w_when(w, s->extent.to_ns);
+	struct message from = w_when(w, s->extent.from_ns),
+		       to = w_when(w, s->extent.to_ns);
 	int64_t whole_ns = s->extent.to_ns - s->extent.from_ns;
 	bool is_open = s->outage.window->outage.open &&
 		       s->extent.to_ns == outage_end_ns(&s->outage.window->outage);
 
 	if (s->outage.ns >= whole_ns)
-		w_say(w, is_open ? MSG_A_OUT_OPEN : MSG_A_OUT_FROM, VALUES(from, to));
+		w_say(w, MESSAGE_OF(is_open ? MSG_A_OUT_OPEN : MSG_A_OUT_FROM, from, to));
 	else if (is_open)
-		w_say(w, MSG_A_OUT_WHOLE_OPEN, VALUES(from));
+		w_say(w, MESSAGE(A_OUT_WHOLE_OPEN, from));
 	else
-		w_say(w, MSG_A_OUT_WHOLE, VALUES(w_length(w, whole_ns), from, to));
+		w_say(w, MESSAGE(A_OUT_WHOLE, message_duration(whole_ns), from, to));
 }
 
 /* The reason, and the evidence for it. */
 static void details_outage_reasons(struct writer *w, const struct window *x)
 {
 	tree_open(w->tree);
-	w_item(w, MSG_A_REASON,
-	       VALUES(w_take(w, sentence_reason(x->why.reason)),
-		      w_name(w, reason_meaning_in(x->why.reason, w->lang))));
+	w_item(w, MESSAGE(A_REASON, sentence_reason(x->why.reason),
+			  reason_meaning_in(x->why.reason, w->lang)));
 	tree_close(w->tree);
 	write_outage_evidence(w, x);
 }
@@ -71,32 +71,28 @@ static void details_total_outage(struct writer *w, const struct answer_query *q,
 	for (size_t i = 0; i < q->n_phases; i++)
 		all_ns += f->phases[q->phase[i]].all_ns;
 	if (all_ns > 0)
-		w_say(w, MSG_A_ALL_OUT, VALUES(w_length(w, all_ns)));
+		w_say(w, MESSAGE(A_ALL_OUT, message_duration(all_ns)));
 	else
-		w_say(w, MSG_A_NEVER_ALL, NULL);
+		w_say(w, MESSAGE_PLAIN(A_NEVER_ALL));
 }
 
 static void details_longest_outage(struct writer *w, const struct answer_query *q,
-				   const char *who, const char *operation,
+				   struct message who, const char *operation,
 				   const struct load_sum *s)
 {
 	const struct window *x = s->worst.outage.window;
-	const char *how_long = w_take(w, message_outage(s->worst.outage.ns,
-							s->worst.outage.bar_ns,
-							OUTAGE_WITH_BAR));
+	struct message how_long = message_outage(s->worst.outage.ns,
+						 s->worst.outage.bar_ns, OUTAGE_WITH_BAR);
 
 	if (s->due == 0)
-		w_say(w, MSG_A_OUT_IDLE, VALUES(who, operation, how_long));
+		w_say(w, MESSAGE(A_OUT_IDLE, who, operation, how_long));
 	else if (s->served == 0)
-		w_say(w, MSG_A_SERVED_NONE,
-		      VALUES(who, operation, w_number(w, s->due), how_long));
+		w_say(w, MESSAGE(A_SERVED_NONE, who, operation, s->due, how_long));
 	else
-		w_say(w,
-		      operation_targets(x->operation) == TARGETS_NODES
-			      ? MSG_A_ALL_SILENT
-			      : MSG_A_SERVED_SOME,
-		      VALUES(who, operation, w_number(w, s->served), w_number(w, s->due),
-			     how_long));
+		w_say(w, MESSAGE_OF(operation_targets(x->operation) == TARGETS_NODES
+					    ? MSG_A_ALL_SILENT
+					    : MSG_A_SERVED_SOME,
+				    who, operation, s->served, s->due, how_long));
 	details_outage_extent(w, &s->worst);
 	details_total_outage(w, q, x->workload);
 	w_said_item(w);
@@ -106,7 +102,7 @@ static void details_longest_outage(struct writer *w, const struct answer_query *
 static void details_workload_outage(struct writer *w, const struct answer_query *q,
 				    size_t i)
 {
-	const char *who = w_workload_name(w, i);
+	struct message who = w_workload_name(w, i);
 	const char *operation = operation_name(w->f->workloads[i].operation);
 	struct load_sum s = details_sum_load(w, q, i);
 	struct message lesser = sentence_lesser_setbacks(w->f, &s.worst);
@@ -114,14 +110,13 @@ static void details_workload_outage(struct writer *w, const struct answer_query 
 	if (s.worst.outage.window)
 		details_longest_outage(w, q, who, operation, &s);
 	else if (lesser.en && s.due)
-		w_item(w, MSG_A_SERVED_WHEN_DUE,
-		       VALUES(who, operation, w_number(w, s.served), w_number(w, s.due)));
+		w_item(w, MESSAGE(A_SERVED_WHEN_DUE, who, operation, s.served, s.due));
 	else if (s.due)
 		w_item(w,
-		       s.served == s.due            ? MSG_A_SERVED_ALL
-		       : s.served + s.late == s.due ? MSG_A_SERVED_LATE
-						    : MSG_A_SERVED_NO_WINDOW,
-		       VALUES(who, operation, w_number(w, s.served), w_number(w, s.due)));
+		       MESSAGE_OF(s.served == s.due            ? MSG_A_SERVED_ALL
+				  : s.served + s.late == s.due ? MSG_A_SERVED_LATE
+							       : MSG_A_SERVED_NO_WINDOW,
+				  who, operation, s.served, s.due));
 	if (!lesser.en)
 		return;
 	w_sentence(w, MESSAGE(STORY_WHY,
@@ -144,30 +139,27 @@ void details_outage(struct writer *w, const struct answer_query *q)
 
 static void no_errors(struct writer *w, size_t workload, struct load_sum s)
 {
-	const char *who = w_workload_name(w, workload);
+	struct message who = w_workload_name(w, workload);
 
 	if (s.late && w->plan->workloads[workload].kind == WORKLOAD_PRODUCE)
-		w_item(w, MSG_A_ERRORS_LATE, VALUES(who, w_number(w, s.late)));
+		w_item(w, MESSAGE(A_ERRORS_LATE, who, s.late));
 	else if (s.due)
-		w_item(w, MSG_A_ERRORS_NONE, VALUES(who));
+		w_item(w, MESSAGE(A_ERRORS_NONE, who));
 }
 
 void write_errors(struct writer *w, const struct answer_query *q, size_t workload)
 {
 	struct error_share all[ERRORS_MOST];
-	const char *texts[ERRORS_MOST];
+	struct message texts[ERRORS_MOST];
 	size_t n = answer_collect_errors(w, q, workload, all);
 
-	for (size_t i = 0; i < n; i++) {
-		texts[i] = w_text(
-			w, MSG_A_ERROR,
-			VALUES(w_number(w, all[i].count), kafka_error_name(all[i].code),
-			       w_take(w, error_meaning(&w->plan->workloads[workload],
-						       all[i].code))));
-	}
+	for (size_t i = 0; i < n; i++)
+		texts[i] = MESSAGE(
+			A_ERROR, all[i].count, kafka_error_name(all[i].code),
+			error_meaning(&w->plan->workloads[workload], all[i].code));
 	if (n)
-		w_item(w, MSG_A_ERRORS,
-		       VALUES(w_workload_name(w, workload), w_joined(w, texts, n)));
+		w_item(w, MESSAGE(A_ERRORS, w_workload_name(w, workload),
+				  message_list_and(&(struct message_list){texts, n})));
 	else
 		no_errors(w, workload, details_sum_load(w, q, workload));
 }

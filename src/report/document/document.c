@@ -58,7 +58,7 @@ static int chart_save(const struct report_request *t, struct writer *w,
 	char *dir = path_dir(t->file), *path, *charts;
 	int rc;
 
-	w->chart = w_keep(w, chart_name(t->file, w->run));
+	w->chart = message_pool_keep(chart_name(t->file, w->run));
 	path = path_join(dir, w->chart);
 	charts = path_dir(path);
 	rc = file_make_dirs(charts, e);
@@ -77,7 +77,7 @@ static void chart_embed(struct writer *w, const char *type, const struct strbuf 
 
 	strbuf_addf(&address, "data:image/%s;base64,", type);
 	base64_add(&address, strbuf_text(picture), picture->len);
-	w->chart = w_keep(w, strbuf_detach(&address));
+	w->chart = message_pool_keep(strbuf_detach(&address));
 }
 
 /* Sets w->chart, or w->no_chart if gnuplot is missing or failed. -1: the picture cannot be written. */
@@ -90,10 +90,10 @@ static int document_draw_chart(const struct report_request *t, enum medium mediu
 	int rc = 0;
 
 	if (!t->file && medium == MEDIUM_MARKDOWN)
-		w->no_chart = w_text(w, MSG_NO_FILE, NULL);
+		w->no_chart = MESSAGE_PLAIN(NO_FILE);
 	else if (chart_draw(&one, medium == MEDIUM_WORD ? PICTURE_PNG : PICTURE_SVG, &svg,
 			    &why) < 0)
-		w->no_chart = w_take(w, message_recorded(why.msg));
+		w->no_chart = message_recorded(why.msg);
 	else if (medium != MEDIUM_MARKDOWN)
 		chart_embed(w, medium == MEDIUM_WORD ? "png" : "svg+xml", &svg);
 	else

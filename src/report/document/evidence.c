@@ -21,8 +21,8 @@ const struct description *tables_at(const struct writer *w, size_t phase)
 static void evidence_fence(struct writer *w, enum msg_id caption,
 			   const struct description *d, struct strbuf *text)
 {
-	if (w_first_time(w, strbuf_text(text))) {
-		w_paragraph(w, caption, VALUES(w_when(w, d->at_ns)));
+	if (w_first_time(w, "%s", strbuf_text(text))) {
+		w_paragraph(w, MESSAGE_OF(caption, w_when(w, d->at_ns)));
 		w_fence(w, strbuf_text(text));
 	}
 	strbuf_release(text);
@@ -88,26 +88,27 @@ static void evidence_node_row(struct writer *w, const struct description *d,
 	bool has_counts = n->is_broker && d->topics_told;
 	enum msg_id role = n->id == d->leader ? MSG_ROW_CONTROLLER : MSG_R_VOTER;
 
-	w_table_row(w,
-		    VALUES(w_node_name(w, n->id), w_text(w, node_row_state(n), NULL),
-			   n->is_controller ? w_text(w, role, NULL) : "—",
-			   has_counts ? w_number(w, s.leads) : "—",
-			   has_counts ? w_out_of(w, s.in_sync, s.replicas) : "—",
-			   n->is_broker && n->bytes >= 0 ? w_bytes(w, n->bytes) : "—"));
+	w_table_row(w, VALUES(sentence_node(w->f, n->id),
+			      message_make(node_row_state(n), NULL),
+			      n->is_controller ? message_make(role, NULL) : NO_VALUE,
+			      has_counts ? message_number(s.leads) : NO_VALUE,
+			      has_counts ? count_out_of(s.in_sync, s.replicas) : NO_VALUE,
+			      n->is_broker && n->bytes >= 0 ? message_bytes(n->bytes)
+							    : NO_VALUE));
 }
 
 void evidence_nodes(struct writer *w, const struct answer_query *q)
 {
 	const struct description *d = tables_at(w, q->last + 1);
-	struct names internal = {0};
+	struct message_list internal = {0};
 
-	if (!d || !w_first_time(w, w_keepf(w, "nodes %zu", q->last)))
+	if (!d || !w_first_time(w, "nodes %zu", q->last))
 		return;
 	for (size_t i = 0; i < d->n_topics; i++)
 		if (d->topics[i].is_internal)
-			names_add(w, &internal, w_quote(w, d->topics[i].name));
-	w_paragraph(w, internal.len ? MSG_R_NODES_INTERNAL : MSG_R_NODES,
-		    VALUES(w_when(w, d->at_ns), w_names(w, &internal)));
+			message_list_add(&internal, message_code(d->topics[i].name));
+	w_paragraph(w, MESSAGE_OF(internal.len ? MSG_R_NODES_INTERNAL : MSG_R_NODES,
+				  w_when(w, d->at_ns), message_list_and(&internal)));
 	HEAD(w, MSG_T_NODE, MSG_T_STATE, MSG_T_IN_QUORUM, MSG_T_LEADS, MSG_T_IN_SYNC,
 	     MSG_T_DISK);
 	for (size_t i = 0; i < d->n_nodes; i++)
@@ -122,7 +123,7 @@ bool log_row_is_in(const struct log_pattern_row *row, struct span s)
 }
 
 /* Without the class that wrote it, "(kafka.server.ReplicaManager)", and cut if it is long. */
-static const char *log_line_quoted(struct writer *w, const char *line)
+static const char *log_line_quoted(const char *line)
 {
 	char *text = plain_text(line);
 	const char *logger = strrchr(text, ' ');
@@ -131,8 +132,8 @@ static const char *log_line_quoted(struct writer *w, const char *line)
 	if (logger && logger[1] == '(' && text[len - 1] == ')' && strchr(logger, '.'))
 		len = (size_t)(logger - text);
 	most = utf8_skip(text, len, LINE_QUOTED);
-	(void)w_keep(w, text);
-	return w_keepf(w, "%.*s%s\n", (int)most, text, most < len ? " …" : "");
+	(void)message_pool_keep(text);
+	return message_textf("%.*s%s\n", (int)most, text, most < len ? " …" : "").en;
 }
 
 void evidence_log_line(struct writer *w, const struct answer_query *q,
@@ -140,8 +141,7 @@ void evidence_log_line(struct writer *w, const struct answer_query *q,
 {
 	uint64_t count = 0;
 
-	if (!w_first_time(w,
-			  w_keepf(w, "log %p %s", (const void *)q->question, row->line)))
+	if (!w_first_time(w, "log %p %s", (const void *)q->question, row->line))
 		return;
 	for (size_t i = 0; i < w->f->n_log_patterns; i++) {
 		const struct log_pattern_row *r = &w->f->log_patterns[i];
@@ -150,13 +150,13 @@ void evidence_log_line(struct writer *w, const struct answer_query *q,
 		    strcmp(r->words.en, row->words.en) == 0)
 			count += r->count;
 	}
-	if (!w_first_time(w, w_keepf(w, "log %s", row->line))) {
-		w_paragraph(w, MSG_R_LOG_ABOVE,
-			    VALUES(w_node_name(w, row->node), w_message(w, &row->words)));
+	if (!w_first_time(w, "log %s", row->line)) {
+		w_paragraph(w, MESSAGE(R_LOG_ABOVE, sentence_node(w->f, row->node),
+				       row->words));
 		return;
 	}
-	w_paragraph(w, count > 1 ? MSG_R_LOG_LINES : MSG_R_LOG_LINE,
-		    VALUES(w_node_name(w, row->node), w_message(w, &row->words),
-			   w_when(w, row->first_ns), w_number(w, count)));
-	w_fence(w, log_line_quoted(w, row->line));
+	w_paragraph(w, MESSAGE_OF(count > 1 ? MSG_R_LOG_LINES : MSG_R_LOG_LINE,
+				  sentence_node(w->f, row->node), row->words,
+				  w_when(w, row->first_ns), count));
+	w_fence(w, log_line_quoted(row->line));
 }

@@ -30,7 +30,7 @@ static void lesson_of_longest_outage(struct writer *w, const struct answer_query
 	if (longest->value > 0)
 		answer_longest_outage(w, q, longest);
 	else
-		w_say(w, MSG_C_NO_OUTAGE, NULL);
+		w_say(w, MESSAGE_PLAIN(C_NO_OUTAGE));
 	w_said_item(w);
 }
 
@@ -61,11 +61,11 @@ static void lesson_of_script(struct writer *w)
 				    worst.outage.bar_ns <=
 			    p->late_after_ns)
 			continue;
-		w_item(w, MSG_C_SCRIPT,
-		       VALUES(w_client(w, i), w_length(w, p->late_after_ns),
-			      worst.outage.window->why.reason == REASON_BELOW_MIN_ISR
-				      ? w_text(w, MSG_C_SCRIPT_REFUSED, NULL)
-				      : ""));
+		w_item(w, MESSAGE(C_SCRIPT, w_client(w, i),
+				  message_duration(p->late_after_ns),
+				  worst.outage.window->why.reason == REASON_BELOW_MIN_ISR
+					  ? MESSAGE_PLAIN(C_SCRIPT_REFUSED)
+					  : MESSAGE_EMPTY));
 		return;
 	}
 }
@@ -84,13 +84,11 @@ static void lesson_of_records(struct writer *w, const struct answer_query *q)
 	    (sum.tally.lost && w_first_time(w, "cause of a loss")))
 		lesson_of_answer(w, answer_reconciliation, q);
 	else if (records_verdict(w, q, true) == VERDICT_PASS)
-		w_item(w, MSG_C_INTACT,
-		       VALUES(w_number(w, sum.tally.acked), question_owner(w, q)));
+		w_item(w, MESSAGE(C_INTACT, sum.tally.acked, question_owner(w, q)));
 	else
-		w_item(w, MSG_C_RECORDS,
-		       VALUES(w_number(w, sum.tally.acked), w_number(w, sum.tally.lost),
-			      w_number(w, sum.tally.duplicated),
-			      w_number(w, sum.tally.reordered), question_owner(w, q)));
+		w_item(w, MESSAGE(C_RECORDS, sum.tally.acked, sum.tally.lost,
+				  sum.tally.duplicated, sum.tally.reordered,
+				  question_owner(w, q)));
 }
 
 static void lessons_of_run(struct writer *w)
@@ -124,16 +122,15 @@ static void lessons_of_failed(struct writer *w)
 		const struct expect_result *j = &v->expect_result[i];
 
 		if (j->verdict == VERDICT_FAIL && n++ < EXPECTATIONS_TOLD)
-			w_item(w, MSG_C_NOT_HELD,
-			       VALUES(j->expect->phase < 0
-					      ? w_text(w, MSG_C_OF_RUN, NULL)
-					      : w_text(w, MSG_C_OF_PHASE,
-						       VALUES(expectation_scope(w, j))),
-				      w_message(w, &j->expected),
-				      w_take(w, sentence_observed(v, j, false))));
+			w_item(w, MESSAGE(C_NOT_HELD,
+					  j->expect->phase < 0
+						  ? MESSAGE_PLAIN(C_OF_RUN)
+						  : MESSAGE(C_OF_PHASE,
+							    expectation_scope(w, j)),
+					  j->expected, sentence_observed(v, j, false)));
 	}
 	if (n > EXPECTATIONS_TOLD)
-		w_item(w, MSG_C_MORE_NOT_HELD, VALUES(w_number(w, n)));
+		w_item(w, MESSAGE(C_MORE_NOT_HELD, n));
 }
 
 /* The findings about an application have told them already. */
@@ -146,12 +143,10 @@ static void lessons_of_undecided(struct writer *w)
 	for (size_t i = 0; i < v->summary.n_causes && i < EXPECTATIONS_TOLD; i++) {
 		const struct cause *c = &v->summary.causes[i];
 
-		w_item(w, MSG_C_NOT_DECIDED,
-		       VALUES(w_number(w, c->count),
-			      w_take_marked(w, message_copy(&c->prevented)),
-			      sentence_states(v, c->first->why.en)
-				      ? w_text(w, MSG_SEE_VERDICT, NULL)
-				      : w_message(w, &c->first->why)));
+		w_item(w, MESSAGE(C_NOT_DECIDED, c->count, c->prevented,
+				  sentence_states(v, c->first->why.en)
+					  ? MESSAGE_PLAIN(SEE_VERDICT)
+					  : c->first->why));
 	}
 }
 
@@ -214,11 +209,10 @@ static void lessons_of_peculiarities(struct writer *w)
 	for (size_t i = 0; i < all.len; i++) {
 		const struct peculiarity *p = &all.at[i];
 
-		w_item(w, MSG_PECULIAR_LESSON,
-		       VALUES(w_take_marked(w, w_first_time(w, p->text.en)
-						       ? peculiarity_told(p)
-						       : message_copy(&p->text)),
-			      w_take_marked(w, message_copy(&p->fix))));
+		w_item(w, MESSAGE(PECULIAR_LESSON,
+				  w_first_time(w, "%s", p->text.en) ? peculiarity_told(p)
+								    : p->text,
+				  p->fix));
 	}
 	peculiarities_release(&all);
 }
@@ -239,5 +233,5 @@ void write_lessons(struct writer *w)
 	lessons_of_peculiarities(w);
 	lessons_of_whole_cluster(w);
 	if (!w->f->run->ended && !w->is_verbose)
-		w_item(w, MSG_METHOD_CUT, NULL);
+		w_item(w, MESSAGE_PLAIN(METHOD_CUT));
 }

@@ -16,12 +16,13 @@ static void lesson_of_stalls(struct writer *w)
 		if (!s.is_active || !s.is_measured || !longest.ns ||
 		    s.comeback == COMEBACK_YES)
 			continue;
-		w_say(w,
-		      s.kind == SUBJECT_GROUP ? MSG_C_GROUP_STALLED : MSG_C_TOPIC_STALLED,
-		      VALUES(w_quote(w, s.watch->name), w_length(w, longest.ns),
-			     s.comeback == COMEBACK_NO
-				     ? w_text(w, MSG_C_NOT_RECOVERED, NULL)
-				     : ""));
+		w_say(w, MESSAGE_OF(s.kind == SUBJECT_GROUP ? MSG_C_GROUP_STALLED
+							    : MSG_C_TOPIC_STALLED,
+				    message_code(s.watch->name),
+				    message_duration(longest.ns),
+				    s.comeback == COMEBACK_NO
+					    ? MESSAGE_PLAIN(C_NOT_RECOVERED)
+					    : MESSAGE_EMPTY));
 		n++;
 	}
 	w_said_item(w);
@@ -29,18 +30,18 @@ static void lesson_of_stalls(struct writer *w)
 
 static void lesson_of_exits(struct writer *w)
 {
-	struct names all = {0};
+	struct message_list all = {0};
 
 	for (size_t i = 0; i < w->f->n_exits; i++) {
 		const struct exit_finding *x = &w->f->exits[i];
-		const char *name = x->program ? w_name(w, x->program)
-					      : w_node_name(w, x->node);
+		struct message name = x->program ? message_text(x->program)
+						 : sentence_node(w->f, x->node);
 
-		if (w_first_time(w, w_keepf(w, "exit of %s", name)))
-			names_add(w, &all, name);
+		if (w_first_time(w, "exit of %s", name.en))
+			message_list_add(&all, name);
 	}
 	if (all.len)
-		w_item(w, MSG_C_EXITED, VALUES(w_names(w, &all)));
+		w_item(w, MESSAGE(C_EXITED, message_list_and(&all)));
 }
 
 static void lesson_say_partitions(struct writer *w, enum partition_state state,
@@ -50,9 +51,8 @@ static void lesson_say_partitions(struct writer *w, enum partition_state state,
 							 worse);
 
 	if (sum.partitions)
-		w_say(w, sentence,
-		      VALUES(w_number(w, sum.partitions),
-			     w_take(w, message_of_names(&sum.topics))));
+		w_say(w, MESSAGE_OF(sentence, sum.partitions,
+				    message_of_names(&sum.topics)));
 	text_list_release(&sum.topics);
 }
 
@@ -62,9 +62,7 @@ static void lesson_of_unchecked(struct writer *w)
 
 	/* An application has the whole account. */
 	if (unchecked.en && !subject_of_capture(w->f).application)
-		w_item(w, MSG_C_NOT_CHECKED, VALUES(w_take(w, unchecked)));
-	else
-		message_release(&unchecked);
+		w_item(w, MESSAGE(C_NOT_CHECKED, unchecked));
 }
 
 void lessons_of_whole_cluster(struct writer *w)
@@ -78,7 +76,6 @@ void lessons_of_whole_cluster(struct writer *w)
 	lesson_say_partitions(w, PARTITION_REFUSING, PARTITION_OFFLINE, MSG_C_REFUSING);
 	w_said_item(w);
 	if (w->f->design.n_weaknesses)
-		w_item(w, MSG_C_WEAK,
-		       VALUES(w_take(w, cluster_design_mistakes(&w->f->design))));
+		w_item(w, MESSAGE(C_WEAK, cluster_design_mistakes(&w->f->design)));
 	lesson_of_unchecked(w);
 }

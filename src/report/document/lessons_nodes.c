@@ -16,11 +16,11 @@ static struct ids nodes_down_after(const struct writer *w, size_t phase)
 	return down;
 }
 
-/* "`events` was unavailable, but `lister` was available" at the end of `s`; "": nothing was measured. */
-static const char *clients_at_end_text(struct writer *w, struct span s)
+/* "`events` was unavailable, but `lister` was available" at the end of `s`; empty: nothing was measured. */
+static struct message clients_at_end_text(struct writer *w, struct span s)
 {
-	struct names out = {0}, served = {0};
-	const char *bad, *good;
+	struct message_list out = {0}, served = {0};
+	struct message bad, good;
 	size_t n_clients = 0;
 
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
@@ -28,23 +28,21 @@ static const char *clients_at_end_text(struct writer *w, struct span s)
 
 		n_clients += !w->f->workloads[i].perf;
 		if (availability_is_out(state))
-			names_add(
-				w, &out,
-				state == AVAILABILITY_PARTLY
-					? w_text(w, MSG_C_IN_PART, VALUES(w_client(w, i)))
-					: w_client(w, i));
+			message_list_add(&out,
+					 state == AVAILABILITY_PARTLY
+						 ? MESSAGE(C_IN_PART, w_client(w, i))
+						 : w_client(w, i));
 		else if (state == AVAILABILITY_SERVED || state == AVAILABILITY_LATE ||
 			 state == AVAILABILITY_BROKER_SILENT)
-			names_add(w, &served, w_client(w, i));
+			message_list_add(&served, w_client(w, i));
 	}
 	if (served.len > 2 && served.len == n_clients)
-		return w_text(w, MSG_C_ALL_AVAILABLE, NULL);
-	bad = w_text(w, MSG_R_STILL_OUT, VALUES(w_names(w, &out), w_form(out.len)));
-	good = w_text(w, MSG_C_DOWN_SERVED,
-		      VALUES(w_names(w, &served), w_form(served.len)));
+		return MESSAGE_PLAIN(C_ALL_AVAILABLE);
+	bad = MESSAGE(R_STILL_OUT, message_list_and(&out), name_form(out.len));
+	good = MESSAGE(C_DOWN_SERVED, message_list_and(&served), name_form(served.len));
 	if (out.len && served.len)
-		return w_text(w, MSG_C_STILL_SERVED, VALUES(bad, good));
-	return out.len ? bad : served.len ? good : "";
+		return MESSAGE(C_STILL_SERVED, bad, good);
+	return out.len ? bad : served.len ? good : MESSAGE_EMPTY;
 }
 
 static bool is_measured_producer(const struct writer *w, size_t workload)
@@ -69,21 +67,20 @@ static struct longest writes_pause(struct writer *w, struct span s,
 	return worst.outage.window ? setbacks_whole(w->f, &worst, wider) : worst.outage;
 }
 
-static const char *writes_served_text(struct writer *w, struct span s)
+static struct message writes_served_text(struct writer *w, struct span s)
 {
 	bool began_before;
 	struct longest pause = writes_pause(w, s, &began_before);
 
 	if (!pause.ns)
-		return w_text(w, MSG_C_WRITES, NULL);
+		return MESSAGE_PLAIN(C_WRITES);
 	return began_before
-		       ? w_text(w, MSG_C_WRITES_RESUMED, NULL)
-		       : w_text(w, MSG_C_WRITES_PAUSED,
-				VALUES(w_take(w, message_outage(pause.ns, pause.bar_ns,
-								OUTAGE_IN_PROSE))));
+		       ? MESSAGE_PLAIN(C_WRITES_RESUMED)
+		       : MESSAGE(C_WRITES_PAUSED,
+				 message_outage(pause.ns, pause.bar_ns, OUTAGE_IN_PROSE));
 }
 
-static const char *writes_at_end_text(struct writer *w, struct span s)
+static struct message writes_at_end_text(struct writer *w, struct span s)
 {
 	size_t n = 0, in_state[AVAILABILITY_COUNT] = {0};
 	struct program_progress programs = programs_progress(w, s, false);
@@ -99,15 +96,15 @@ static const char *writes_at_end_text(struct writer *w, struct span s)
 			n++;
 		}
 	if (is_cut_short)
-		return w_text(w, MSG_C_WRITES_UNKNOWN, NULL);
+		return MESSAGE_PLAIN(C_WRITES_UNKNOWN);
 	if (n && in_state[AVAILABILITY_SERVED] == n && !programs.stopped)
 		return writes_served_text(w, s);
 	if (n && in_state[AVAILABILITY_NONE] == n && !programs.going)
-		return w_text(w, MSG_C_NO_WRITES, NULL);
+		return MESSAGE_PLAIN(C_NO_WRITES);
 	return in_state[AVAILABILITY_PARTLY] || (in_state[AVAILABILITY_SERVED] &&
 						 in_state[AVAILABILITY_NONE])
-		       ? w_text(w, MSG_C_SOME_WRITES, NULL)
-		       : "";
+		       ? MESSAGE_PLAIN(C_SOME_WRITES)
+		       : MESSAGE_EMPTY;
 }
 
 static bool step_ended_early(const struct writer *w, struct span s)
@@ -132,12 +129,10 @@ static void lesson_say_quorum(struct writer *w, struct span s)
 	voters = changes_voters_at(&w->f->changes, s.to_ns)->voters.len;
 	running = voters_running_before(w->f, s.to_ns);
 	if (active->node < 0 && running < quorum_majority(voters))
-		w_say(w, MSG_C_NO_MAJORITY,
-		      VALUES(w_number(w, quorum_majority(voters)), w_number(w, voters)));
+		w_say(w, MESSAGE(C_NO_MAJORITY, quorum_majority(voters), voters));
 	else if (active->node >= 0 && running >= quorum_majority(voters) &&
 		 running < voters)
-		w_say(w, MSG_C_MAJORITY,
-		      VALUES(w_number(w, running), w_number(w, voters)));
+		w_say(w, MESSAGE(C_MAJORITY, running, voters));
 }
 
 /* False: the ISR does not explain the producer's state; without a controller it may list nodes that are down. */
@@ -156,9 +151,8 @@ static bool lesson_say_isr_of(struct writer *w, struct span s, size_t workload)
 	is_enough = isr->min_isr >= least.value;
 	if (is_enough ? state != AVAILABILITY_SERVED : !availability_is_out(state))
 		return false;
-	w_say(w, is_enough ? MSG_C_ISR_ENOUGH : MSG_C_ISR_TOO_SMALL,
-	      VALUES(w_topic(w, topic), w_number(w, isr->min_isr),
-		     w_number(w, (uint64_t)least.value)));
+	w_say(w, MESSAGE_OF(is_enough ? MSG_C_ISR_ENOUGH : MSG_C_ISR_TOO_SMALL,
+			    w_topic(w, topic), isr->min_isr, least.value));
 	return true;
 }
 
@@ -176,20 +170,20 @@ static bool lesson_of_nodes_down(struct writer *w, const struct ids *down,
 				 int64_t until_ns)
 {
 	struct span s = {same_nodes_down(w->f, until_ns).from_ns, until_ns};
-	const char *clients = clients_at_end_text(w, s),
-		   *writes = writes_at_end_text(w, s);
+	struct message clients = clients_at_end_text(w, s),
+		       writes = writes_at_end_text(w, s);
 
-	if (!*clients || !w_first_time(w, w_keepf(w, "down %zu %s", down->len, clients)))
+	if (!*clients.en || !w_first_time(w, "down %zu %s", down->len, clients.en))
 		return false;
-	w_say(w, *writes ? MSG_C_DOWN : MSG_C_WERE_DOWN,
-	      VALUES(w_number(w, down->len), w_number(w, w->f->run->header.topology.len),
-		     w_node_names(w, down), writes));
+	w_say(w,
+	      MESSAGE_OF(*writes.en ? MSG_C_DOWN : MSG_C_WERE_DOWN, down->len,
+			 w->f->run->header.topology.len, w_node_names(w, down), writes));
 	lesson_say_quorum(w, s);
 	lesson_say_isr(w, s);
 	if (step_ended_early(w, s))
 		step_say_cut_short(w, s.to_ns);
 	else
-		w_say(w, MSG_C_DOWN_OUT, VALUES(w_length(w, span_ns(s)), clients));
+		w_say(w, MESSAGE(C_DOWN_OUT, message_duration(span_ns(s)), clients));
 	w_said_item(w);
 	return true;
 }

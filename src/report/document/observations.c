@@ -18,36 +18,35 @@ size_t write_log_rows(struct writer *w, struct span s, int32_t node)
 		    (node != ANY_NODE && r->node != node) || n++ >= LOGS_SHOWN)
 			continue;
 		if (n == 1 && node == ANY_NODE)
-			w_paragraph(w, MSG_LOGS, NULL);
+			w_paragraph(w, MESSAGE_PLAIN(LOGS));
 		if (n == 1)
 			HEAD(w, MSG_T_WHEN, MSG_T_NODE, MSG_T_SAYS, MSG_T_LINES);
-		w_table_row(w, VALUES(r->count > 1 ? w_keepf(w, "%s … %s",
-							     w_when(w, r->first_ns),
-							     w_when(w, r->last_ns))
+		w_table_row(w, VALUES(r->count > 1 ? MESSAGE_FILL("{0} … {1}",
+								  w_when(w, r->first_ns),
+								  w_when(w, r->last_ns))
 						   : w_when(w, r->first_ns),
-				      w_node_name(w, r->node), w_message(w, &r->words),
-				      w_number(w, r->count)));
+				      sentence_node(w->f, r->node), r->words, r->count));
 	}
 	if (n > LOGS_SHOWN)
-		w_paragraph(w, MSG_LEFT_OUT, VALUES(w_number(w, n - LOGS_SHOWN)));
+		w_paragraph(w, MESSAGE(LEFT_OUT, n - LOGS_SHOWN));
 	return n;
 }
 
 /* ---- a phase ---- */
 
 /* Releases its partitions. */
-static const char *leader_move_text(struct writer *w, struct leader_move *m)
+static struct message leader_move_text(struct writer *w, struct leader_move *m)
 {
 	const struct leader_step *l = m->step;
-	const char *partitions = w_keep(w, strbuf_detach(&m->partitions));
+	const char *partitions = message_pool_keep(strbuf_detach(&m->partitions));
 
 	if (l->node < 0 || l->from < 0)
-		return w_text(w, l->node < 0 ? MSG_LEADERS_GONE : MSG_LEADERS_CAME,
-			      VALUES(w_node_name(w, l->node < 0 ? l->from : l->node),
-				     w_number(w, m->n), partitions, w_when(w, l->at_ns)));
-	return w_text(w, MSG_LEADERS_MOVE,
-		      VALUES(w_node_name(w, l->from), w_node_name(w, l->node),
-			     w_number(w, m->n), partitions, w_when(w, l->at_ns)));
+		return MESSAGE_OF(l->node < 0 ? MSG_LEADERS_GONE : MSG_LEADERS_CAME,
+				  sentence_node(w->f, l->node < 0 ? l->from : l->node),
+				  m->n, partitions, w_when(w, l->at_ns));
+	return MESSAGE(LEADERS_MOVE, sentence_node(w->f, l->from),
+		       sentence_node(w->f, l->node), m->n, partitions,
+		       w_when(w, l->at_ns));
 }
 
 enum { MOVES_SHOWN = 20 };
@@ -58,19 +57,17 @@ void write_leaders(struct writer *w, size_t topic, struct span s)
 	struct leader_move found[MOVES_SHOWN];
 	size_t all = leader_moves_find(t, s, false, found, MOVES_SHOWN);
 	size_t n = all < MOVES_SHOWN ? all : MOVES_SHOWN;
-	const char *moves[MOVES_SHOWN];
+	struct message moves[MOVES_SHOWN];
 
 	for (size_t i = 0; i < n; i++)
 		moves[i] = leader_move_text(w, &found[i]);
 	if (n == 0 && t->n_leaders)
-		w_item(w, MSG_LEADERS_STAYED,
-		       VALUES(w_name(w, w->plan->topics[topic].name)));
+		w_item(w, MESSAGE(LEADERS_STAYED, w->plan->topics[topic].name));
 	else if (n)
-		w_item(w, MSG_LEADERS_MOVED,
-		       VALUES(w_name(w, w->plan->topics[topic].name),
-			      w_joined(w, moves, n)));
+		w_item(w, MESSAGE(LEADERS_MOVED, w->plan->topics[topic].name,
+				  message_list_and(&(struct message_list){moves, n})));
 	if (all > n)
-		w_item(w, MSG_LEFT_OUT, VALUES(w_number(w, all - n)));
+		w_item(w, MESSAGE(LEFT_OUT, all - n));
 }
 
 static void nodes_down(struct writer *w, int64_t end_ns)
@@ -86,9 +83,9 @@ static void nodes_down(struct writer *w, int64_t end_ns)
 				t->nodes[n->node].id);
 	}
 	if (down.len)
-		w_item(w, MSG_NODES_DOWN, VALUES(w_node_names(w, &down)));
+		w_item(w, MESSAGE(NODES_DOWN, w_node_names(w, &down)));
 	if (unknown.len)
-		w_item(w, MSG_NODES_UNKNOWN, VALUES(w_node_names(w, &unknown)));
+		w_item(w, MESSAGE(NODES_UNKNOWN, w_node_names(w, &unknown)));
 	ids_release(&down);
 	ids_release(&unknown);
 }
@@ -103,8 +100,9 @@ static void served_table(struct writer *w, size_t phase)
 
 		if (workload_is_scheduled(x))
 			load_add_row(&t,
-				     w_keepf(w, "%s (%s)", w->plan->workloads[i].name,
-					     operation_name(x->operation)),
+				     message_textf("%s (%s)", w->plan->workloads[i].name,
+						   operation_name(x->operation))
+					     .en,
 				     &x->phases[phase], false, NULL);
 	}
 	if (t.len > n_titles)
@@ -120,7 +118,7 @@ static void phase_write_unmeasured(struct writer *w, size_t phase)
 		if (x->perf && w->plan->workloads[i].begin_phase == (int)phase)
 			w_sentences(w, story_throughput(w->f, i, true));
 		else if (!x->measurable && !x->perf)
-			w_item(w, MSG_NOT_MEASURABLE, VALUES(w_workload_name(w, i)));
+			w_item(w, MESSAGE(NOT_MEASURABLE, w_workload_name(w, i)));
 		w_sentence(w, sentence_stale_responses(&w->plan->workloads[i],
 						       &x->phases[phase]));
 	}
@@ -131,7 +129,7 @@ void write_seen(struct writer *w, size_t phase)
 	const struct phase_finding *p = &w->f->phases[phase];
 	struct span s = {p->begin_ns, p->end_ns};
 
-	w_paragraph(w, MSG_SEEN, NULL);
+	w_paragraph(w, MESSAGE_PLAIN(SEEN));
 	if (w->f->observed) {
 		w_sentence(w, sentence_controllers(w->f, s));
 		for (size_t i = 0; i < w->plan->n_topics; i++)
@@ -143,12 +141,11 @@ void write_seen(struct writer *w, size_t phase)
 								  p->end_ns);
 
 			if (last && last->stale)
-				w_item(w, MSG_ISR_STALE,
-				       VALUES(w_name(w, w->plan->topics[i].name)));
+				w_item(w, MESSAGE(ISR_STALE, w->plan->topics[i].name));
 		}
 	}
 	nodes_down(w, p->end_ns);
-	w_item(w, MSG_S_STATES, VALUES(phase_states_text(w, phase, true)));
+	w_item(w, MESSAGE(S_STATES, phase_states_text(w, phase, true)));
 	phase_write_unmeasured(w, phase);
 	served_table(w, phase);
 }

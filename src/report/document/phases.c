@@ -49,9 +49,8 @@ static void write_tables(struct writer *w, const struct description *d)
 		text.buf[--text.len] = '\0';
 	w_fence(w, strbuf_text(&text));
 	if (partitions > PARTITIONS_SHOWN)
-		w_paragraph(w, MSG_TABLES_LARGE,
-			    VALUES(w_number(w, partitions),
-				   w_name(w, loaded_run_name(w->loaded))));
+		w_paragraph(
+			w, MESSAGE(TABLES_LARGE, partitions, loaded_run_name(w->loaded)));
 	free(own.topics);
 	strbuf_release(&text);
 }
@@ -83,7 +82,7 @@ void write_outage_evidence(struct writer *w, const struct window *x)
 {
 	w_detail(w, sentence_reason_shares(x));
 	for (size_t i = 0; i < x->why.n_evidence; i++)
-		w_detail(w, MESSAGE(WHY_EVIDENCE, message_copy(&x->why.evidence[i])));
+		w_detail(w, MESSAGE(WHY_EVIDENCE, x->why.evidence[i]));
 }
 
 static void reason_write_group(struct writer *w, const struct outage_group *group)
@@ -91,23 +90,20 @@ static void reason_write_group(struct writer *w, const struct outage_group *grou
 	struct outage_sum g = outage_group_sum(group);
 	const struct window *x = g.longest;
 	enum reason r = x->why.reason;
-	const char *length = w_take(w, message_units("%s", WINDOW_LENGTH_TEXT(w->f, x)));
+	struct message length = message_units("%s", WINDOW_LENGTH_TEXT(w->f, x));
 
-	w_item(w, MSG_WHY_GROUP_OF,
-	       VALUES(w_workload_name(w, x->workload),
-		      w_text(w,
-			     g.is_open                          ? MSG_WHY_LENGTH_OPEN
-			     : window_is_silent_broker(w->f, x) ? MSG_WHY_LENGTH_SILENT
-								: MSG_WHY_LENGTH,
-			     VALUES(w_number(w, g.n), length)),
-		      w_take(w, sentence_reason(r)),
-		      w_name(w, reason_meaning_in(r, w->lang))));
+	w_item(w, MESSAGE(WHY_GROUP_OF, w_workload_name(w, x->workload),
+			  MESSAGE_OF(g.is_open ? MSG_WHY_LENGTH_OPEN
+				     : window_is_silent_broker(w->f, x)
+					     ? MSG_WHY_LENGTH_SILENT
+					     : MSG_WHY_LENGTH,
+				     g.n, length),
+			  sentence_reason(r), reason_meaning_in(r, w->lang)));
 	w_detail(w, x->outage.action < 0 ? MESSAGE_PLAIN(WHY_UNEXPLAINED)
 					 : MESSAGE(WHY_CAUSE, sentence_cause(w->f, x)));
 	write_outage_evidence(w, x);
 	w_detail(w, MESSAGE(WHY_PARTS, sentence_targets(w->f, &g, PARTS_SHOWN),
-			    MESSAGE(WHY_UNSERVED, message_number(g.records),
-				    message_number(g.unserved))));
+			    MESSAGE(WHY_UNSERVED, g.records, g.unserved)));
 	ids_release(&g.targets);
 }
 
@@ -128,14 +124,14 @@ static void write_without_outage(struct writer *w, size_t phase)
 		if (!workload_is_scheduled(&w->f->workloads[i]) || d->served == d->due)
 			continue;
 		if (!any)
-			w_paragraph(w, MSG_WHY_NOT_ALL_SERVED, NULL);
+			w_paragraph(w, MESSAGE_PLAIN(WHY_NOT_ALL_SERVED));
 		any = true;
 		w_sentence(w, sentence_availability(w->f, i, (int)phase));
 		if (d->errors[0].count)
 			write_errors(w, &q, i);
 	}
 	if (!any)
-		w_paragraph(w, MSG_WHY_NOTHING, NULL);
+		w_paragraph(w, MESSAGE_PLAIN(WHY_NOTHING));
 }
 
 /* `groups`: of each workload. */
@@ -152,14 +148,14 @@ static void write_outage_reasons(struct writer *w, size_t phase,
 			    n_written++ >= GROUPS_SHOWN)
 				continue;
 			if (n_written == 1)
-				w_paragraph(w, MSG_WHY, NULL);
+				w_paragraph(w, MESSAGE_PLAIN(WHY));
 			reason_write_group(w, &groups[i].at[k]);
 		}
 	}
 	if (n_written > GROUPS_SHOWN)
-		w_item(w, MSG_LEFT_OUT, VALUES(w_number(w, n_written - GROUPS_SHOWN)));
+		w_item(w, MESSAGE(LEFT_OUT, n_written - GROUPS_SHOWN));
 	if (!n_written && any)
-		w_paragraph(w, MSG_WHY_NOTHING_NEW, NULL);
+		w_paragraph(w, MESSAGE_PLAIN(WHY_NOTHING_NEW));
 	else if (!n_written)
 		write_without_outage(w, phase);
 }
@@ -177,9 +173,7 @@ static bool perf_begins(struct writer *w, size_t phase)
 		if (!workload_is_perf(p) || p->begin_phase != (int)phase)
 			continue;
 		any = true;
-		w_paragraph(
-			w, MSG_DONE_BULK,
-			VALUES(w_name(w, p->name), w_number(w, (uint64_t)p->records)));
+		w_paragraph(w, MESSAGE(DONE_BULK, p->name, p->records));
 	}
 	return any;
 }
@@ -190,27 +184,27 @@ static void phase_write_actions(struct writer *w, size_t phase)
 	struct table t = actions_table(w->f, (int)phase, SIZE_MAX, w->lang);
 
 	if (t.len > strlen(t.align)) {
-		w_paragraph(w, MSG_DONE, NULL);
+		w_paragraph(w, MESSAGE_PLAIN(DONE));
 		w_table(w, &t);
 	} else if (!perf_begins(w, phase)) {
-		w_paragraph(w, MSG_DONE_NOTHING, NULL);
+		w_paragraph(w, MESSAGE_PLAIN(DONE_NOTHING));
 	}
 	table_clear(&t);
 	if (u->kind)
-		w_paragraph(w, MSG_DONE_WAITED, VALUES(u->kind, u->want ? u->want : ""));
+		w_paragraph(w, MESSAGE(DONE_WAITED, u->kind, u->want ? u->want : ""));
 }
 
 static void how_it_ended(struct writer *w, const struct phase_finding *p)
 {
 	if (!p->ended)
-		w_paragraph(w, MSG_PHASE_CUT, NULL);
+		w_paragraph(w, MESSAGE_PLAIN(PHASE_CUT));
 	else if (p->ended_by == PHASE_END_TIMEOUT)
-		w_paragraph(w, MSG_PHASE_TIMEOUT, NULL);
+		w_paragraph(w, MESSAGE_PLAIN(PHASE_TIMEOUT));
 	else if (p->ended_by == PHASE_END_INTERRUPTED)
-		w_paragraph(w, MSG_PHASE_INTERRUPTED, NULL);
+		w_paragraph(w, MESSAGE_PLAIN(PHASE_INTERRUPTED));
 	else if (p->ended_by == PHASE_END_LEFT_OUT)
-		w_paragraph(w, MSG_PHASE_LEFT_OUT,
-			    VALUES(w_recorded(w, fact_value(p->end_fact, "why"))));
+		w_paragraph(w, MESSAGE(PHASE_LEFT_OUT,
+				       w_recorded(w, fact_value(p->end_fact, "why"))));
 }
 
 static void phase_write_tables(struct writer *w, const struct description *d,
@@ -218,7 +212,7 @@ static void phase_write_tables(struct writer *w, const struct description *d,
 {
 	if (!d)
 		return;
-	(void)tree_add(w->tree, BLOCK_FOLD, "%s", w_text(w, title, NULL));
+	(void)tree_add(w->tree, BLOCK_FOLD, "%s", phrase_template(title, w->lang));
 	tree_open(w->tree);
 	write_tables(w, d);
 	tree_close(w->tree);
@@ -230,18 +224,17 @@ static void phase_write_section(struct writer *w, size_t i,
 	const struct phase_finding *p = &w->f->phases[i];
 	const char *about = phase_about_in(&w->plan->phases[i], w->lang);
 
-	w_part_begin(w, w_keepf(w, "phase-%zu", i + 1));
+	w_part_begin(w, message_textf("phase-%zu", i + 1).en);
 	tree_add_heading(w->tree, 3, w_phase_title(w, i), NULL);
 	if (*about)
 		(void)tree_add(w->tree, BLOCK_PARAGRAPH, "%s", about);
 	if (!p->begun) {
-		w_paragraph(w, MSG_PHASE_NOT_BEGUN, NULL);
+		w_paragraph(w, MESSAGE_PLAIN(PHASE_NOT_BEGUN));
 		tree_close(w->tree);
 		return;
 	}
-	w_paragraph(w, MSG_PHASE_TIME,
-		    VALUES(w_when(w, p->begin_ns), w_when(w, p->end_ns),
-			   w_length(w, p->end_ns - p->begin_ns)));
+	w_paragraph(w, MESSAGE(PHASE_TIME, w_when(w, p->begin_ns), w_when(w, p->end_ns),
+			       message_duration(p->end_ns - p->begin_ns)));
 	phase_write_actions(w, i);
 	how_it_ended(w, p);
 	write_seen(w, i);

@@ -124,14 +124,15 @@ size_t phases_reached(const struct writer *w, const struct question_plan *q, siz
 	return n;
 }
 
-static const char *question_phase_names(struct writer *w, const struct question_plan *q)
+static struct message question_phase_names(struct writer *w,
+					   const struct question_plan *q)
 {
-	struct names all = {0};
+	struct message_list all = {0};
 
 	for (size_t i = 0; i < w->plan->n_phases; i++)
 		if (names_phase(q, i))
-			names_add(w, &all, w_phase_name(w, i));
-	return w_names(w, &all);
+			message_list_add(&all, w_phase_name(w, i));
+	return message_list_and(&all);
 }
 
 /* ---- its answers ---- */
@@ -167,10 +168,8 @@ static void question_say_peculiarities(struct writer *w, const struct answer_que
 
 	for (size_t i = 0; i < all.len; i++)
 		if (question_is_affected(w->f, q, &all.at[i]) &&
-		    w_first_time(w, all.at[i].text.en))
-			w_say_text(w, w_keepf(w, "%s.",
-					      w_take_marked(
-						      w, peculiarity_told(&all.at[i]))));
+		    w_first_time(w, "%s", all.at[i].text.en))
+			w_say(w, MESSAGE_FILL("{0}.", peculiarity_told(&all.at[i])));
 	peculiarities_release(&all);
 }
 
@@ -195,7 +194,7 @@ static void question_write_answers(struct writer *w, const struct answer_query *
 			answers[kind].plain(w, q);
 		if (w->said.len + w->tree->len == before && !lacks_data &&
 		    !question_names_program(w, q)) {
-			w_say(w, MSG_NO_DATA, NULL);
+			w_say(w, MESSAGE_PLAIN(NO_DATA));
 			lacks_data = true;
 		}
 	}
@@ -209,10 +208,10 @@ static void question_write_details(struct writer *w, struct answer_query q)
 {
 	size_t heading_at = w->tree->len, items_at;
 
-	w_paragraph(w, MSG_Q_DETAILS, NULL);
+	w_paragraph(w, MESSAGE_PLAIN(Q_DETAILS));
 	if (!q.is_whole)
-		w_paragraph(w, MSG_QUESTION_SCOPE,
-			    VALUES(question_phase_names(w, q.question)));
+		w_paragraph(w,
+			    MESSAGE(QUESTION_SCOPE, question_phase_names(w, q.question)));
 	items_at = w->tree->len;
 	for (size_t i = 0; i < q.question->n_answers; i++) {
 		enum answer_kind kind = answer_find(q.question->answers[i].kind);
@@ -227,13 +226,14 @@ static void question_write_details(struct writer *w, struct answer_query q)
 
 /* `heading`: with its number if it has one. */
 static void question_write_section(struct writer *w, const struct question_plan *q,
-				   const char *id, const char *heading, bool has_details)
+				   const char *id, struct message heading,
+				   bool has_details)
 {
 	size_t *list = xcalloc(w->plan->n_phases + 1, sizeof(*list));
 	size_t n = phases_reached(w, q, list);
 
 	w_part_begin(w, id);
-	tree_add_heading(w->tree, 3, heading, NULL);
+	tree_add_heading(w->tree, 3, w_styled(w, heading), NULL);
 	if (n) {
 		struct answer_query asked = answer_query_of(w, list, n);
 
@@ -243,8 +243,7 @@ static void question_write_section(struct writer *w, const struct question_plan 
 		if (has_details)
 			question_write_details(w, asked);
 	} else {
-		w_paragraph(w, MSG_QUESTION_UNREACHED,
-			    VALUES(question_phase_names(w, q)));
+		w_paragraph(w, MESSAGE(QUESTION_UNREACHED, question_phase_names(w, q)));
 	}
 	tree_close(w->tree);
 	free(list);
@@ -277,7 +276,7 @@ static void question_write_of_phase(struct writer *w, size_t first)
 	struct span s = {w->f->phases[first].begin_ns, 0};
 
 	for (size_t i = first; i < w->plan->n_phases && w->f->phases[i].begun &&
-			       (i == first || !phase_actions_text(w, i));
+			       (i == first || !phase_actions_text(w, i).en);
 	     i++) {
 		ids_add(&q.phases, (int32_t)i);
 		s.to_ns = w->f->phases[i].end_ns;
@@ -294,9 +293,9 @@ static void question_write_of_phase(struct writer *w, size_t first)
 		list[q.n_answers++] = controller;
 	if (isr_has_changed(w, s))
 		list[q.n_answers++] = isr;
-	question_write_section(w, &q, w_keepf(w, "question-of-phase-%zu", first + 1),
-			       w_text(w, MSG_Q_PHASE, VALUES(w_phase_name(w, first))),
-			       false);
+	question_write_section(w, &q,
+			       message_textf("question-of-phase-%zu", first + 1).en,
+			       MESSAGE(Q_PHASE, w_phase_name(w, first)), false);
 	ids_release(&q.phases);
 }
 
@@ -307,11 +306,11 @@ static void questions_write_default(struct writer *w)
 		.answers = &settlement, .n_answers = 1, .yes_if = (char[]){"defects"}};
 
 	for (size_t i = 0; i < w->plan->n_phases; i++)
-		if (w->f->phases[i].begun && phase_actions_text(w, i))
+		if (w->f->phases[i].begun && phase_actions_text(w, i).en)
 			question_write_of_phase(w, i);
 	if (findings_have_records(w->f))
 		question_write_section(w, &records, "question-of-records",
-				       w_text(w, MSG_Q_RECORDS, NULL), false);
+				       MESSAGE_PLAIN(Q_RECORDS), false);
 }
 
 void write_questions(struct writer *w)
@@ -326,10 +325,10 @@ void write_questions(struct writer *w)
 		const struct question_plan *q = &w->plan->questions[i];
 
 		question_write_section(
-			w, q, w_keepf(w, "question-%zu", i + 1),
-			w_keepf(w, "%s. %s",
-				q->id ? w_name(w, q->id) : w_number(w, i + 1),
-				w_name(w, question_ask_in(q, w->lang))),
+			w, q, message_textf("question-%zu", i + 1).en,
+			MESSAGE_FILL("{0}. {1}",
+				     q->id ? message_text(q->id) : message_number(i + 1),
+				     question_ask_in(q, w->lang)),
 			w->is_verbose);
 	}
 	if (!w->plan->n_questions)

@@ -17,10 +17,10 @@ void write_goal(struct writer *w);
 void write_setup(struct writer *w);
 /* A row for each phase, and the picture. */
 void write_course(struct writer *w);
-/* "kafka1 stopped"; NULL: nothing was done in the phase. */
-const char *phase_actions_text(struct writer *w, size_t phase);
+/* "kafka1 stopped"; none: nothing was done in the phase. */
+struct message phase_actions_text(struct writer *w, size_t phase);
 /* "unavailable: `events` (15.00 s); nothing to read: `reader`", by availability_in_phase(). */
-const char *phase_states_text(struct writer *w, size_t phase, bool is_detailed);
+struct message phase_states_text(struct writer *w, size_t phase, bool is_detailed);
 
 /* questions.c */
 void write_questions(struct writer *w);
@@ -32,7 +32,7 @@ size_t phases_reached(const struct writer *w, const struct question_plan *q,
 void write_conclusions(struct writer *w);
 void write_appendix(struct writer *w);
 /* The phase of an expectation, or "whole run". */
-const char *expectation_scope(struct writer *w, const struct expect_result *j);
+struct message expectation_scope(struct writer *w, const struct expect_result *j);
 /* lessons.c: the items that the conclusions begin with. */
 void write_lessons(struct writer *w);
 /* What the other formats list, and no answer has: the application, programs, exits, remarks. */

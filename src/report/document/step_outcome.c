@@ -52,7 +52,8 @@ struct step_outcome step_outcome_of(const struct findings *f, size_t workload,
 
 void step_say_cut_short(struct writer *w, int64_t end_ns)
 {
-	w_say(w,
-	      failover_goes_on(w->f, end_ns) ? MSG_R_CUT_SHORT : MSG_R_CLIENTS_CUT_SHORT,
-	      VALUES(w_length(w, end_ns - same_nodes_down(w->f, end_ns).from_ns)));
+	w_say(w, MESSAGE_OF(failover_goes_on(w->f, end_ns) ? MSG_R_CUT_SHORT
+							   : MSG_R_CLIENTS_CUT_SHORT,
+			    message_duration(end_ns -
+					     same_nodes_down(w->f, end_ns).from_ns)));
 }

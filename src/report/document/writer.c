@@ -1,63 +1,37 @@
 #include "report/document/writer.h"
 
-#include "base/format.h"
 #include "base/mem.h"
-#include "messages/recorded.h"
 #include "report/render/phase_title.h"
-
-#include <inttypes.h>
 
 void writer_end(struct writer *w)
 {
-	for (size_t i = 0; i < w->n_texts; i++)
-		free(w->texts[i]);
-	free(w->texts);
-	w->texts = NULL;
-	w->n_texts = 0;
 	strbuf_release(&w->said);
 	text_list_release(&w->shown);
 }
 
-const char *w_keep(struct writer *w, char *text)
+const char *w_styled(const struct writer *w, struct message m)
 {
-	*GROW(w->texts, w->n_texts) = text;
-	return text;
+	return message_styled(&m, w->lang);
 }
 
-const char *w_keepf(struct writer *w, const char *fmt, ...)
+const char *w_plain(const struct writer *w, struct message m)
 {
-	struct strbuf b = STRBUF_INIT;
-	va_list ap;
-
-	va_start(ap, fmt);
-	strbuf_vaddf(&b, fmt, ap);
-	va_end(ap);
-	return w_keep(w, strbuf_detach(&b));
-}
-
-const char *w_text(struct writer *w, enum msg_id id, const char *const *values)
-{
-	char *template = styled_of_markup(phrase_template(id, w->lang));
-	struct strbuf b = STRBUF_INIT;
-
-	phrase_fill(&b, template, w->lang, values);
-	free(template);
-	return w_keep(w, strbuf_detach(&b));
+	return message_in(&m, w->lang);
 }
 
 void w_heading(struct writer *w, enum msg_id id)
 {
-	tree_add_heading(w->tree, 2, w_text(w, id, NULL), NULL);
+	tree_add_heading(w->tree, 2, w_styled(w, message_make(id, NULL)), NULL);
 }
 
-void w_paragraph(struct writer *w, enum msg_id id, const char *const *values)
+void w_paragraph(struct writer *w, struct message m)
 {
-	(void)tree_add(w->tree, BLOCK_PARAGRAPH, "%s", w_text(w, id, values));
+	(void)tree_add(w->tree, BLOCK_PARAGRAPH, "%s", w_styled(w, m));
 }
 
-void w_item(struct writer *w, enum msg_id id, const char *const *values)
+void w_item(struct writer *w, struct message m)
 {
-	(void)tree_add(w->tree, BLOCK_ITEM, "%s", w_text(w, id, values));
+	(void)tree_add(w->tree, BLOCK_ITEM, "%s", w_styled(w, m));
 }
 
 void w_sentence(struct writer *w, struct message m)
@@ -84,25 +58,15 @@ void w_section(struct writer *w, enum section_id id, enum detail detail)
 		id);
 }
 
-const char *w_take_marked(struct writer *w, struct message m)
+void w_say(struct writer *w, struct message m)
 {
-	return w_keep(w, styled_of_markup(w_take(w, m)));
-}
-
-void w_say_text(struct writer *w, const char *text)
-{
-	strbuf_addf(&w->said, "%s%s", w->said.len ? " " : "", text);
-}
-
-void w_say(struct writer *w, enum msg_id id, const char *const *values)
-{
-	w_say_text(w, w_text(w, id, values));
+	strbuf_addf(&w->said, "%s%s", w->said.len ? " " : "", w_styled(w, m));
 }
 
 void w_say_all(struct writer *w, struct sentences all)
 {
 	for (size_t i = 0; i < all.len; i++)
-		w_say_text(w, w_keepf(w, "%s%s", w_message(w, &all.at[i].text),
+		w_say(w, MESSAGE_FILL("{0}{1}", all.at[i].text,
 				      sentence_stop(&all.at[i].text)));
 	sentences_release(&all);
 }
@@ -121,126 +85,70 @@ void w_said_item(struct writer *w)
 	strbuf_clear(&w->said);
 }
 
-bool w_first_time(struct writer *w, const char *key)
+bool w_first_time(struct writer *w, const char *key_fmt, ...)
 {
-	if (text_list_has(&w->shown, key))
-		return false;
-	text_list_add(&w->shown, key);
-	return true;
+	struct strbuf key = STRBUF_INIT;
+	bool is_first;
+	va_list ap;
+
+	va_start(ap, key_fmt);
+	strbuf_vaddf(&key, key_fmt, ap);
+	va_end(ap);
+	is_first = !text_list_has(&w->shown, strbuf_text(&key));
+	if (is_first)
+		text_list_add(&w->shown, strbuf_text(&key));
+	strbuf_release(&key);
+	return is_first;
 }
 
-const char *w_form(size_t n_names)
+struct message name_form(size_t n_names)
 {
-	return n_names == 1 ? "1" : "2";
+	return message_number(n_names == 1 ? 1 : 2);
 }
 
-const char *w_out_of(struct writer *w, uint64_t part, uint64_t whole)
+struct message count_out_of(uint64_t part, uint64_t whole)
 {
-	return w_text(w, MSG_R_OF, VALUES(w_number(w, part), w_number(w, whole)));
+	return MESSAGE(R_OF, part, whole);
 }
 
-const char *w_rate(struct writer *w, const struct workload_plan *p)
+struct message rate_of(const struct workload_plan *p)
 {
-	return w_decimal(w, (double)p->rate_mps / 1000.0, p->rate_mps % 1000 ? 3 : 0);
+	return message_decimal((double)p->rate_mps / 1000.0, p->rate_mps % 1000 ? 3 : 0);
 }
 
-const char *w_number(struct writer *w, uint64_t n)
+struct message w_when(const struct writer *w, int64_t at_ns)
 {
-	return w_keepf(w, "%" PRIu64, n);
+	return at_ns == NEVER ? NO_VALUE
+			      : message_units("%s", ELAPSED_TEXT(at_ns, w->f->begin_ns));
 }
 
-static const char *in_language(struct writer *w, const char *text)
+struct message w_node_names(const struct writer *w, const struct ids *nodes)
 {
-	struct strbuf b = STRBUF_INIT;
-
-	if (w->lang == LANG_EN)
-		return text;
-	units_in_russian(text, &b);
-	return w_keep(w, strbuf_detach(&b));
-}
-
-const char *w_decimal(struct writer *w, double n, int digits)
-{
-	char *text = xasprintf("%.*f", digits, n);
-	char *point = strchr(text, '.');
-
-	if (point && w->lang == LANG_RU)
-		*point = ',';
-	return w_keep(w, text);
-}
-
-const char *w_length(struct writer *w, int64_t ns)
-{
-	return in_language(w, w_keepf(w, "%s", DURATION_TEXT(ns)));
-}
-
-const char *w_bytes(struct writer *w, int64_t bytes)
-{
-	return in_language(w, w_keepf(w, "%s", BYTES_TEXT(bytes)));
-}
-
-const char *w_when(struct writer *w, int64_t at_ns)
-{
-	if (at_ns == NEVER)
-		return "—";
-	return in_language(w, w_keepf(w, "%s", ELAPSED_TEXT(at_ns, w->f->begin_ns)));
-}
-
-const char *w_name(struct writer *w, const char *text)
-{
-	return w_keep(w, styled_of_plain(text ? text : "?"));
-}
-
-const char *w_message(struct writer *w, const struct message *m)
-{
-	return w_name(w, message_in(m, w->lang));
-}
-
-const char *w_take(struct writer *w, struct message m)
-{
-	const char *text = w_message(w, &m);
-
-	message_release(&m);
-	return text;
-}
-
-const char *w_quote(struct writer *w, const char *text)
-{
-	return w_keepf(w, CODE_TEXT("%s"), w_name(w, text));
-}
-
-const char *w_node_name(struct writer *w, int32_t id)
-{
-	return w_take(w, sentence_node(w->f, id));
-}
-
-const char *w_node_names(struct writer *w, const struct ids *nodes)
-{
-	struct strbuf b = STRBUF_INIT;
+	struct message_list all = {0};
 
 	for (size_t i = 0; i < nodes->len; i++)
-		strbuf_addf(&b, "%s%s", i ? ", " : "", w_node_name(w, nodes->id[i]));
-	return w_keep(w, strbuf_detach(&b));
+		message_list_add(&all, sentence_node(w->f, nodes->id[i]));
+	return message_list_join(&all, ", ");
 }
 
-const char *w_workload_name(struct writer *w, size_t i)
+struct message w_workload_name(const struct writer *w, size_t i)
 {
-	return w_name(w, w->plan->workloads[i].name);
+	return message_text(w->plan->workloads[i].name);
 }
 
-const char *w_client(struct writer *w, size_t workload)
+struct message w_client(const struct writer *w, size_t workload)
 {
-	return w_quote(w, w->plan->workloads[workload].name);
+	return message_code(w->plan->workloads[workload].name);
 }
 
-const char *w_topic(struct writer *w, size_t topic)
+struct message w_topic(const struct writer *w, size_t topic)
 {
-	return w_quote(w, w->plan->topics[topic].name);
+	return message_code(w->plan->topics[topic].name);
 }
 
-const char *w_clients(struct writer *w, const struct ids *workloads)
+struct message w_clients(const struct writer *w, const struct ids *workloads)
 {
-	struct names all = {0};
+	struct message_list all = {0};
 	size_t producers = 0, consumers = 0;
 
 	for (size_t i = 0; i < workloads->len; i++) {
@@ -248,72 +156,31 @@ const char *w_clients(struct writer *w, const struct ids *workloads)
 
 		producers += kind == WORKLOAD_PRODUCE;
 		consumers += kind == WORKLOAD_CONSUME;
-		names_add(w, &all, w_client(w, (size_t)workloads->id[i]));
+		message_list_add(&all, w_client(w, (size_t)workloads->id[i]));
 	}
-	return w_text(w,
-		      producers == all.len   ? MSG_WHO_PRODUCERS
-		      : consumers == all.len ? MSG_WHO_CONSUMERS
-					     : MSG_WHO_CLIENTS,
-		      VALUES(w_names(w, &all), w_form(all.len)));
+	return MESSAGE_OF(producers == all.len   ? MSG_WHO_PRODUCERS
+			  : consumers == all.len ? MSG_WHO_CONSUMERS
+						 : MSG_WHO_CLIENTS,
+			  message_list_and(&all), name_form(all.len));
 }
 
-const char *w_phase_name(struct writer *w, size_t phase)
+struct message w_phase_name(const struct writer *w, size_t phase)
 {
-	return w_name(w, phase_name_in(&w->plan->phases[phase], w->lang));
+	return message_text(phase_name_in(&w->plan->phases[phase], w->lang));
 }
 
-const char *w_phase_number(struct writer *w, size_t phase)
+const char *w_phase_number(const struct writer *w, size_t phase)
 {
-	return w_keep(w, phase_number_text(w->plan, phase, w->lang));
+	return message_pool_keep(phase_number_text(w->plan, phase, w->lang));
 }
 
-const char *w_phase_title(struct writer *w, size_t phase)
+const char *w_phase_title(const struct writer *w, size_t phase)
 {
 	const char *name = phase_name_in(&w->plan->phases[phase], w->lang);
 
 	return phases_have_own_numbers(w->plan, w->lang)
 		       ? name
-		       : w_keepf(w, "%zu. %s", phase + 1, name);
-}
-
-/* The list moves whenever its length is a power of two; the writer frees all its places. */
-void names_add(struct writer *w, struct names *all, const char *text)
-{
-	if ((all->len & (all->len - 1)) == 0) {
-		const char **larger = xcalloc(2 * all->len + 1, sizeof(*larger));
-
-		for (size_t i = 0; i < all->len; i++)
-			larger[i] = all->at[i];
-		(void)w_keep(w, (char *)larger);
-		all->at = larger;
-	}
-	all->at[all->len++] = text;
-}
-
-const char *w_names(struct writer *w, const struct names *all)
-{
-	return w_joined(w, all->at, all->len);
-}
-
-const char *w_names_with(struct writer *w, const struct names *all, const char *between)
-{
-	struct strbuf b = STRBUF_INIT;
-
-	for (size_t i = 0; i < all->len; i++)
-		strbuf_addf(&b, "%s%s", i ? between : "", all->at[i]);
-	return w_keep(w, strbuf_detach(&b));
-}
-
-const char *w_joined(struct writer *w, const char *const *items, size_t n)
-{
-	struct strbuf b = STRBUF_INIT;
-
-	for (size_t i = 0; i < n; i++) {
-		if (i)
-			strbuf_addstr(&b, i + 1 < n ? ", " : w_text(w, MSG_AND, NULL));
-		strbuf_addstr(&b, items[i]);
-	}
-	return w_keep(w, strbuf_detach(&b));
+		       : message_textf("%zu. %s", phase + 1, name).en;
 }
 
 void w_table_head(struct writer *w, const enum msg_id *titles, size_t n)
@@ -322,30 +189,31 @@ void w_table_head(struct writer *w, const enum msg_id *titles, size_t n)
 	struct table t = {.align = align};
 
 	for (size_t i = 0; i < n; i++)
-		TABLE_ADD(&t, w_text(w, titles[i], NULL));
+		TABLE_ADD(&t, w_styled(w, message_make(titles[i], NULL)));
 	tree_add_table(w->tree, &t);
 	free(align);
 }
 
-void w_table_row(struct writer *w, const char *const *cells)
+void w_table_row(struct writer *w, const struct message *cells)
 {
-	for (; *cells; cells++)
-		TABLE_ADD(&w->tree->at[w->tree->len - 1].table, *cells);
+	for (; cells->en; cells++)
+		TABLE_ADD(&w->tree->at[w->tree->len - 1].table, w_styled(w, *cells));
 }
 
-const char *w_recorded(struct writer *w, const char *english)
+struct message w_recorded(const struct writer *w, const char *english)
 {
-	return w->lang == LANG_EN ? w_name(w, english) : w_quote(w, english);
+	return w->lang == LANG_EN ? message_text(english) : message_code(english);
 }
 
-static const char *table_cell_text(struct writer *w, const struct table *t, size_t i)
+static struct message table_cell_text(const struct writer *w, const struct table *t,
+				      size_t i)
 {
 	size_t n = strlen(t->align);
 
 	if (t->align[i % n] == 'r')
-		return in_language(w, t->cells[i]);
+		return message_units("%s", t->cells[i]);
 	return t->align[i % n] == 'q' && i >= n ? w_recorded(w, t->cells[i])
-						: w_name(w, t->cells[i]);
+						: message_text(t->cells[i]);
 }
 
 void w_table(struct writer *w, struct table *t)
@@ -353,7 +221,7 @@ void w_table(struct writer *w, struct table *t)
 	struct table cells = {.align = t->align};
 
 	for (size_t i = 0; i < t->len; i++)
-		TABLE_ADD(&cells, table_cell_text(w, t, i));
+		TABLE_ADD(&cells, w_styled(w, table_cell_text(w, t, i)));
 	tree_add_table(w->tree, &cells);
 	table_clear(t);
 }
@@ -366,14 +234,13 @@ void w_fence(struct writer *w, const char *text)
 void w_part_begin(struct writer *w, const char *id)
 {
 	(void)tree_add(w->tree, BLOCK_PART, "%s%s",
-		       w->n_runs > 1 ? w_keepf(w, "run-%zu-", w->run + 1) : "", id);
+		       w->n_runs > 1 ? message_textf("run-%zu-", w->run + 1).en : "", id);
 	tree_open(w->tree);
 }
 
-void timed_texts_add(struct writer *w, struct timed_texts *all, int64_t at_ns,
-		     enum msg_id id, const char *const *values)
+void timed_texts_add(struct timed_texts *all, int64_t at_ns, struct message text)
 {
-	struct timed_text entry = {at_ns, all->len, w_text(w, id, values)};
+	struct timed_text entry = {at_ns, all->len, text};
 
 	if (at_ns != NEVER)
 		*GROW(all->at, all->len) = entry;
@@ -402,7 +269,7 @@ void timed_texts_write(struct writer *w, struct timed_texts *all)
 	for (size_t i = 0; i < all->len && i < ROWS_SHOWN; i++)
 		w_table_row(w, VALUES(w_when(w, all->at[i].at_ns), all->at[i].text));
 	if (all->len > ROWS_SHOWN)
-		w_paragraph(w, MSG_LEFT_OUT, VALUES(w_number(w, all->len - ROWS_SHOWN)));
+		w_paragraph(w, MESSAGE(LEFT_OUT, all->len - ROWS_SHOWN));
 	free(all->at);
 }
 

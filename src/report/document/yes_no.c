@@ -77,7 +77,7 @@ static void answer_if_served(struct writer *w, const struct answer_query *q)
 	word = word_of_count(c);
 	if (word == MSG_ANSWER_AFTER_PAUSE && programs.longest_pause_ns > c.longest_ns)
 		word = MSG_ANSWER_AFTER_TIME;
-	w_say(w, word, VALUES(w_length(w, programs.longest_pause_ns)));
+	w_say(w, MESSAGE_OF(word, message_duration(programs.longest_pause_ns)));
 	if (c.is_cut_short && !failover_goes_on(w->f, q->s.to_ns))
 		step_say_cut_short(w, q->s.to_ns);
 	if (word != of_workloads)
@@ -115,7 +115,7 @@ static void answer_if_sound(struct writer *w, const struct answer_query *q,
 	    (question_has_answer(q, ANSWER_RECONCILIATION) ||
 	     !question_has_answer(q, ANSWER_REPLICAS)))
 		word = word == MSG_ANSWER_YES ? MSG_ANSWER_YES_FOR : MSG_ANSWER_NOT_AMONG;
-	w_say(w, word, VALUES(question_owner(w, q)));
+	w_say(w, MESSAGE_OF(word, question_owner(w, q)));
 }
 
 static enum verdict quorum_at_end(const struct writer *w, const struct answer_query *q)
@@ -143,11 +143,10 @@ void answer_yes_or_no(struct writer *w, const struct answer_query *q)
 	else if (!is_of_quorum && strcmp(condition, "healthy") != 0)
 		return;
 	else if (!phases_have_ended(w, q))
-		w_say(w, MSG_ANSWER_NOT_KNOWN, NULL);
+		w_say(w, MESSAGE_PLAIN(ANSWER_NOT_KNOWN));
 	else
-		w_say(w,
-		      word_of_verdict(is_of_quorum ? quorum_at_end(w, q)
-						   : health_at_end(w, q),
-				      true),
-		      NULL);
+		w_say(w, message_make(word_of_verdict(is_of_quorum ? quorum_at_end(w, q)
+								   : health_at_end(w, q),
+						      true),
+				      NULL));
 }

@@ -64,7 +64,6 @@ static void evidence_write_affected(const struct page *p, const struct outage_gr
 		   page_message(p, &targets));
 	html_write(p, "<dt>%s</dt><dd>%" PRIu64 ", %s: %" PRIu64 "</dd>\n", W(p, RECORDS),
 		   sum.records, W(p, NEVER_SERVED), sum.unserved);
-	message_release(&targets);
 	ids_release(&sum.targets);
 }
 
@@ -80,7 +79,6 @@ static void evidence_write_errors(const struct page *p, const struct window *w)
 		html_write(p, "<code>%s</code> × %" PRIu64 " <small>%s</small>",
 			   kafka_error_name(w->errors[i].code), w->errors[i].count,
 			   page_message(p, &meaning));
-		message_release(&meaning);
 	}
 	if (w->other_errors)
 		html_write(p, "<br>+ %" PRIu64, w->other_errors);
@@ -92,7 +90,6 @@ static void evidence_write_cause(const struct page *p, const struct window *w)
 	struct message cause = sentence_cause(p->f, w);
 
 	html_write(p, "<dt>%s</dt><dd>%s</dd>\n", W(p, CAUSE), page_message(p, &cause));
-	message_release(&cause);
 }
 
 /* The reasons' shares of the window, as bars and in figures. */
@@ -138,7 +135,6 @@ static void evidence_write_controllers(const struct page *p, const struct window
 
 	html_write(p, "%s",
 		   m.en ? page_message(p, &m) : page_phrase(p, MSG_STATE_NOT_OBSERVED));
-	message_release(&m);
 }
 
 static void evidence_write_nodes(const struct page *p, const struct window *w)

@@ -100,7 +100,6 @@ char *page_figure(const struct page *p, char *buf, size_t cap, const char *fmt, 
 	va_end(ap);
 	figure = message_units("%s", strbuf_text(&text));
 	(void)snprintf(buf, cap, "%s", page_message(p, &figure));
-	message_release(&figure);
 	strbuf_release(&text);
 	return buf;
 }

@@ -37,7 +37,6 @@ static void error_series_add(struct error_series *s, const struct findings *f,
 				ns_max(b->when.to_ns, more.when.to_ns)};
 }
 
-/* Takes `meaning`. */
 static void error_list_add(struct error_list *l, const struct error_series *s,
 			   const char *client, const char *request,
 			   struct message meaning)
@@ -61,7 +60,6 @@ static void error_list_add(struct error_list *l, const struct error_series *s,
 		}
 		strbuf_addstr(&l->items, "]]");
 	}
-	message_release(&meaning);
 }
 
 static void error_list_add_ledgers(struct error_list *l, size_t workload,

@@ -138,8 +138,6 @@ static void proof_write_step(const struct page *p, const struct history_step *s)
 	element(p, s->kind == HISTORY_LOG ? "code" : "span", NULL,
 		page_message(p, &what));
 	html_write(p, "</li>\n");
-	message_release(&when);
-	message_release(&what);
 }
 
 static void proof_write_history(const struct page *p, const struct history *h)

@@ -19,7 +19,6 @@ static json_t *history_text_json(const void *findings, const void *step)
 	struct message m = sentence_history_step(findings, step);
 	json_t *value = value_text(m.en);
 
-	message_release(&m);
 	return value;
 }
 

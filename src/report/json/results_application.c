@@ -47,7 +47,6 @@ static json_t *client_problems_json(const void *context, const void *client)
 					      problem_acceptance(f, c, p) != NULL};
 
 		value_push(list, json_table_object(&client_problem_table, &row, context));
-		message_release(&row.change);
 	}
 	return list;
 }
@@ -68,7 +67,6 @@ static json_t *client_sentence_json(const void *context, const void *client)
 	struct message m = sentence_client(&((const struct results *)context)->f, &s);
 	json_t *text = value_text(m.en);
 
-	message_release(&m);
 	return text;
 }
 

@@ -52,7 +52,6 @@ static json_t *arrival_stages_json(const void *context, const void *finding)
 
 		value_push(list,
 			   json_table_object(&arrival_stage_table, &stage, context));
-		message_release(&name);
 	}
 	return list;
 }

@@ -101,7 +101,6 @@ static json_t *not_checked_json(UNUSED const void *context, const void *findings
 
 		if (what.en)
 			value_push(list, value_text(what.en));
-		message_release(&what);
 	}
 	return list;
 }

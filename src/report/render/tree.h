@@ -9,7 +9,7 @@
 #define REPORT_RENDER_TREE_H
 
 #include "base/layout.h"
-#include "report/render/styled.h"
+#include "messages/styled.h"
 
 enum block_kind {
 	/* `number` is its rank, from 1. `note` explains it. */

@@ -10,9 +10,8 @@ static struct message client_heading(const struct application_client *c)
 	const struct captured_client *s = c->seen;
 
 	if (!s || !s->library || strstr(c->name.en, s->library))
-		return message_copy(&c->name);
-	return MESSAGE(APP_WITH_LIBRARY, message_copy(&c->name),
-		       message_text(s->library));
+		return c->name;
+	return MESSAGE(APP_WITH_LIBRARY, c->name, s->library);
 }
 
 static struct message client_topics(const struct captured_client *s)
@@ -58,22 +57,20 @@ static struct message client_count(const struct findings *f, const struct subjec
 
 	if (!n && subject_doubt_code(f, s, kind))
 		return subject_doubt(f, s, kind).text;
-	return kind == DAMAGE_LOST ? MESSAGE(APP_LOST, message_number(n))
-				   : MESSAGE(APP_DOUBLED, message_number(n));
+	return kind == DAMAGE_LOST ? MESSAGE(APP_LOST, n) : MESSAGE(APP_DOUBLED, n);
 }
 
 static struct message client_counts(const struct findings *f, const struct subject *s)
 {
 	const struct tally *n = &s->tally;
 	struct message m = s->client->seen->acks == USED_ACKS_0
-				   ? MESSAGE(APP_UNACKNOWLEDGED, message_number(n->sent))
-				   : MESSAGE(APP_ACKNOWLEDGED, message_number(n->acked));
+				   ? MESSAGE(APP_UNACKNOWLEDGED, n->sent)
+				   : MESSAGE(APP_ACKNOWLEDGED, n->acked);
 
 	message_append(&m, ", ", client_count(f, s, DAMAGE_LOST));
 	message_append(&m, ", ", client_count(f, s, DAMAGE_DUPLICATED));
 	if (n->abandoned)
-		message_append(&m, ", ",
-			       MESSAGE(APP_ABANDONED, message_number(n->abandoned)));
+		message_append(&m, ", ", MESSAGE(APP_ABANDONED, n->abandoned));
 	return m;
 }
 
@@ -94,7 +91,7 @@ struct message sentence_client(const struct findings *f, const struct subject *s
 
 struct message sentence_client_brief(const struct findings *f, const struct subject *s)
 {
-	struct message name = message_copy(&s->client->name), m = client_standstill(f, s);
+	struct message name = s->client->name, m = client_standstill(f, s);
 
 	return m.en ? MESSAGE(APP_CLIENT, name, m) : name;
 }
@@ -105,7 +102,7 @@ static void story_add_problems(const struct application_client *c, struct senten
 		const struct client_problem *p = &c->problems[i];
 
 		sentences_add(all, SENTENCE_DETAIL | (p->is_risk ? 0 : SENTENCE_BAD),
-			      message_copy(&p->text));
+			      p->text);
 	}
 }
 
@@ -116,7 +113,7 @@ static void story_add_checklist(const struct application *a, struct sentences *a
 	for (size_t i = 0; i < a->n_checklist; i++)
 		if (a->checklist[i].state != BUG_NOT_TRIED)
 			message_append(&names[a->checklist[i].state], ", ",
-				       message_copy(&a->checklist[i].name));
+				       a->checklist[i].name);
 	if (names[BUG_FOUND].en)
 		sentences_add(all, 0, MESSAGE(BUGS_FOUND, names[BUG_FOUND]));
 	if (names[BUG_NOT_FOUND].en)

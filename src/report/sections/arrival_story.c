@@ -16,34 +16,26 @@ static const struct workload_plan *arrival_plan(const struct findings *f,
 static struct message arrival_summary(const struct findings *f, const struct subject *s)
 {
 	const struct tally *n = &s->tally;
-	struct message m = MESSAGE(ARRIVAL_ACCEPTED, subject_name(f, s),
-				   message_number(n->acked));
+	struct message m = MESSAGE(ARRIVAL_ACCEPTED, subject_name(f, s), n->acked);
 	bool is_known = !subject_doubt_code(f, s, DAMAGE_LOST);
 
 	if (is_known || n->lost)
-		message_append(&m, ", ", MESSAGE(ARRIVAL_LOST, message_number(n->lost)));
+		message_append(&m, ", ", MESSAGE(ARRIVAL_LOST, n->lost));
 	if (is_known || n->duplicated)
-		message_append(
-			&m, ", ",
-			MESSAGE(ARRIVAL_DUPLICATED, message_number(n->duplicated)));
+		message_append(&m, ", ", MESSAGE(ARRIVAL_DUPLICATED, n->duplicated));
 	if (s->ids->set_aside)
 		message_append(&m, ", ",
-			       MESSAGE(ARRIVAL_SET_ASIDE,
-				       message_number(s->ids->set_aside),
+			       MESSAGE(ARRIVAL_SET_ASIDE, s->ids->set_aside,
 				       message_of_names(&s->ids->dead_letter_topics)));
 	if (n->unverified)
-		message_append(
-			&m, ", ",
-			MESSAGE(ARRIVAL_UNVERIFIED, message_number(n->unverified)));
+		message_append(&m, ", ", MESSAGE(ARRIVAL_UNVERIFIED, n->unverified));
 	if (n->rejected && (is_known || n->rejected_found))
 		message_append(&m, "; ",
-			       MESSAGE(ARRIVAL_REFUSED, message_number(n->rejected),
-				       message_number(n->rejected_found)));
+			       MESSAGE(ARRIVAL_REFUSED, n->rejected, n->rejected_found));
 	if (n->unknown > s->ids->before_up && (is_known || n->unknown_found))
 		message_append(&m, "; ",
-			       MESSAGE(ARRIVAL_UNKNOWN,
-				       message_number(n->unknown - s->ids->before_up),
-				       message_number(n->unknown_found)));
+			       MESSAGE(ARRIVAL_UNKNOWN, n->unknown - s->ids->before_up,
+				       n->unknown_found));
 	return m;
 }
 
@@ -122,17 +114,15 @@ static void story_add_groups(struct sentences *all, const struct findings *f,
 		}
 		m = arrival_group_text(f, a, g);
 		if (is_full)
-			m = MESSAGE(
-				ARRIVAL_EXAMPLE, m,
-				message_text(request_id_write(id, &ids, g->first_seq)));
+			m = MESSAGE(ARRIVAL_EXAMPLE, m,
+				    request_id_write(id, &ids, g->first_seq));
 		sentences_add(all, SENTENCE_DETAIL, m);
 	}
 	if (left_out)
 		sentences_add(all, SENTENCE_DETAIL,
-			      kind == DAMAGE_LOST ? MESSAGE(ARRIVAL_MORE_LOST,
-							    message_number(left_out))
-						  : MESSAGE(ARRIVAL_MORE_DUPLICATED,
-							    message_number(left_out)));
+			      kind == DAMAGE_LOST
+				      ? MESSAGE(ARRIVAL_MORE_LOST, left_out)
+				      : MESSAGE(ARRIVAL_MORE_DUPLICATED, left_out));
 }
 
 /* ---- stages ---- */
@@ -144,14 +134,12 @@ static void story_add_stages(struct sentences *all, const struct workload_plan *
 		if (a->stages[i].is_observed && w->arrives[i].kind == STAGE_LOG)
 			sentences_add(all, SENTENCE_DETAIL,
 				      MESSAGE(ARRIVAL_LOGGED, arrival_stage_name(w, i),
-					      message_number(a->stages[i].found),
-					      message_number(a->tally.acked)));
+					      a->stages[i].found, a->tally.acked));
 		else if (a->stages[i].is_observed)
 			sentences_add(all, SENTENCE_DETAIL,
 				      MESSAGE(ARRIVAL_STAGE, arrival_stage_name(w, i),
-					      message_number(a->stages[i].found),
-					      message_number(a->tally.acked),
-					      message_number(a->stages[i].duplicated)));
+					      a->stages[i].found, a->tally.acked,
+					      a->stages[i].duplicated));
 }
 
 /* More likely than an application that doubles everything: an output with the id in two columns. */
@@ -163,8 +151,7 @@ static struct message arrival_times_hint(const struct workload_plan *w,
 
 	if (s->found < 2 || s->least_times <= s->most_due)
 		return MESSAGE_NONE;
-	return MESSAGE(ARRIVAL_ALL_REPEATED, arrival_stage_name(w, last),
-		       message_number(s->least_times));
+	return MESSAGE(ARRIVAL_ALL_REPEATED, arrival_stage_name(w, last), s->least_times);
 }
 
 /* ---- all ---- */
@@ -175,13 +162,11 @@ static void story_add_unjudged(struct sentences *all, const struct findings *f,
 	const struct arrival_finding *a = s->ids;
 
 	if (a->before_start)
-		sentences_add(
-			all, SENTENCE_DETAIL,
-			MESSAGE(ARRIVAL_BEFORE_START, message_number(a->before_start)));
+		sentences_add(all, SENTENCE_DETAIL,
+			      MESSAGE(ARRIVAL_BEFORE_START, a->before_start));
 	if (a->behind_poison)
-		sentences_add(
-			all, SENTENCE_DETAIL,
-			MESSAGE(ARRIVAL_BEHIND_POISON, message_number(a->behind_poison)));
+		sentences_add(all, SENTENCE_DETAIL,
+			      MESSAGE(ARRIVAL_BEHIND_POISON, a->behind_poison));
 	sentences_add(all, SENTENCE_DETAIL, arrival_times_hint(arrival_plan(f, a), a));
 	sentences_add(all, SENTENCE_DETAIL, subject_doubt(f, s, DAMAGE_LOST).text);
 }

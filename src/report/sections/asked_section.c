@@ -166,8 +166,7 @@ void section_asked(const struct report *r)
 		report_add_paragraph(
 			r,
 			MESSAGE(ISR_CHANGES,
-				message_number(changes_count_isr(
-					&f->changes, NULL,
-					(struct span){f->begin_ns, f->end_ns}))),
+				changes_count_isr(&f->changes, NULL,
+						  (struct span){f->begin_ns, f->end_ns})),
 			STYLE_NONE);
 }

@@ -10,18 +10,16 @@ enum { CLIENTS_SHOWN = 30, ERRORS_SHOWN = 6, DAMAGES_SHOWN = 8 };
 static struct message captured_records_text(const struct tally *n, bool is_lost_open,
 					    bool is_duplicated_open)
 {
-	struct message lost =
-		!is_lost_open ? MESSAGE(CAPTURED_LOST, message_number(n->lost))
-		: n->lost     ? MESSAGE(CAPTURED_LOST_LEAST, message_number(n->lost))
-			      : MESSAGE_PLAIN(CAPTURED_LOST_OPEN);
-	struct message twice =
-		!is_duplicated_open
-			? MESSAGE(CAPTURED_TWICE, message_number(n->duplicated))
-		: n->duplicated
-			? MESSAGE(CAPTURED_TWICE_LEAST, message_number(n->duplicated))
-			: MESSAGE_PLAIN(CAPTURED_TWICE_OPEN);
+	struct message lost = !is_lost_open ? MESSAGE(CAPTURED_LOST, n->lost)
+			      : n->lost     ? MESSAGE(CAPTURED_LOST_LEAST, n->lost)
+					    : MESSAGE_PLAIN(CAPTURED_LOST_OPEN);
+	struct message twice = !is_duplicated_open
+				       ? MESSAGE(CAPTURED_TWICE, n->duplicated)
+			       : n->duplicated
+				       ? MESSAGE(CAPTURED_TWICE_LEAST, n->duplicated)
+				       : MESSAGE_PLAIN(CAPTURED_TWICE_OPEN);
 
-	return MESSAGE(CAPTURED_RECORDS, message_number(n->acked), lost, twice);
+	return MESSAGE(CAPTURED_RECORDS, n->acked, lost, twice);
 }
 
 static struct message captured_time(const struct findings *f, int64_t at_ns)
@@ -29,7 +27,6 @@ static struct message captured_time(const struct findings *f, int64_t at_ns)
 	return message_at(at_ns - f->begin_ns);
 }
 
-/* Takes `text`. */
 static struct message captured_with_fault(const struct findings *f, struct message text,
 					  int action)
 {
@@ -63,12 +60,11 @@ static void story_add_detail(struct sentences *all, bool is_bad, struct message 
 static struct message client_headline(const struct findings *f,
 				      const struct captured_client *c)
 {
-	struct message line = message_copy(&c->name);
+	struct message line = c->name;
 
 	if (c->is_library_inferred)
-		message_append(
-			&line, ": ",
-			MESSAGE(CAPTURED_LIBRARY_INFERRED, message_text(c->library)));
+		message_append(&line, ": ",
+			       MESSAGE(CAPTURED_LIBRARY_INFERRED, c->library));
 	else if (c->library)
 		message_append(
 			&line, ": ",
@@ -166,16 +162,12 @@ static void story_add_writes(struct sentences *all, const struct findings *f,
 		story_add_detail(all, true, client_damage_text(f, &c->damages[i]));
 	if (c->n_damages > DAMAGES_SHOWN)
 		story_add_detail(all, false,
-				 MESSAGE(CAPTURED_MORE,
-					 message_number(c->n_damages - DAMAGES_SHOWN)));
+				 MESSAGE(CAPTURED_MORE, c->n_damages - DAMAGES_SHOWN));
 	if (n->unknown_found)
 		story_add_detail(all, false,
-				 MESSAGE(CAPTURED_UNACKNOWLEDGED,
-					 message_number(n->unknown_found)));
+				 MESSAGE(CAPTURED_UNACKNOWLEDGED, n->unknown_found));
 	if (c->rewritten)
-		story_add_detail(
-			all, false,
-			MESSAGE(CAPTURED_REWRITTEN, message_number(c->rewritten)));
+		story_add_detail(all, false, MESSAGE(CAPTURED_REWRITTEN, c->rewritten));
 	story_add_service(all, f, c, false);
 }
 
@@ -205,8 +197,7 @@ static struct message client_errors_text(const struct captured_client *c)
 					     c->errors[i].request));
 	if (c->n_errors > ERRORS_SHOWN)
 		message_append(&list, ", ",
-			       MESSAGE(CAPTURED_MORE,
-				       message_number(c->n_errors - ERRORS_SHOWN)));
+			       MESSAGE(CAPTURED_MORE, c->n_errors - ERRORS_SHOWN));
 	return c->n_errors ? MESSAGE(CAPTURED_ERRORS, list) : list;
 }
 
@@ -219,8 +210,7 @@ static void story_add_client(struct sentences *all, const struct findings *f,
 	if (c->topics_read.len) {
 		story_add_detail(all, false,
 				 MESSAGE(CAPTURED_READS,
-					 message_of_names(&c->topics_read),
-					 message_number(c->fetched)));
+					 message_of_names(&c->topics_read), c->fetched));
 		story_add_service(all, f, c, true);
 	}
 	if ((c->fetches || c->acks > USED_ACKS_0) && c->first_success_ns == NEVER &&
@@ -230,9 +220,8 @@ static void story_add_client(struct sentences *all, const struct findings *f,
 		story_add_detail(all, false, client_group_text(&c->groups[i]));
 	story_add_detail(all, false, client_errors_text(c));
 	for (size_t i = 0; i < c->n_unobserved; i++)
-		story_add_detail(
-			all, true,
-			MESSAGE(CAPTURED_UNOBSERVED, message_copy(&c->unobserved[i])));
+		story_add_detail(all, true,
+				 MESSAGE(CAPTURED_UNOBSERVED, c->unobserved[i]));
 }
 
 /* ---- all clients ---- */
@@ -256,25 +245,22 @@ static struct sentences story_of_total(const struct findings *f,
 		return story;
 	}
 	if (all->source == SOURCE_NONE)
-		return sentences_of(n ? MESSAGE(CAPTURED_TOTAL, message_number(n),
-						MESSAGE_PLAIN(CAPTURED_NO_WRITES))
-				      : MESSAGE_PLAIN(CAPTURED_NONE));
+		return sentences_of(
+			n ? MESSAGE(CAPTURED_TOTAL, n, MESSAGE_PLAIN(CAPTURED_NO_WRITES))
+			  : MESSAGE_PLAIN(CAPTURED_NONE));
 	sentences_add(&story,
 		      subject_verdict(f, all, true) == VERDICT_PASS ? 0 : SENTENCE_BAD,
-		      MESSAGE(CAPTURED_TOTAL, message_number(n),
+		      MESSAGE(CAPTURED_TOTAL, n,
 			      captured_records_text(
 				      &all->tally, capture_is_open(f, all, DAMAGE_LOST),
 				      capture_is_open(f, all, DAMAGE_DUPLICATED))));
 	return story;
 }
 
-/* Takes `why`. */
 static void story_add_unobserved(struct sentences *story, const struct verdicts *v,
 				 struct message why)
 {
-	if (summary_states(v, why.en))
-		message_release(&why);
-	else
+	if (!summary_states(v, why.en))
 		story_add_detail(story, true, MESSAGE(CAPTURED_UNOBSERVED, why));
 }
 
@@ -311,15 +297,13 @@ struct sentences story_captured_clients(const struct findings *f,
 		return story;
 	story = story_of_total(f, &total);
 	for (size_t i = 0; i < all->n_unobserved; i++)
-		story_add_unobserved(&story, v, message_copy(&all->unobserved[i]));
+		story_add_unobserved(&story, v, all->unobserved[i]);
 	for (int rank = 0; rank <= 2; rank++)
 		for (size_t i = 0; i < all->n_clients; i++)
 			if (client_rank(&all->clients[i]) == rank &&
 			    shown++ < CLIENTS_SHOWN)
 				story_add_client(&story, f, &all->clients[i]);
 	if (shown > CLIENTS_SHOWN)
-		sentences_add(
-			&story, 0,
-			MESSAGE(CAPTURED_MORE, message_number(shown - CLIENTS_SHOWN)));
+		sentences_add(&story, 0, MESSAGE(CAPTURED_MORE, shown - CLIENTS_SHOWN));
 	return story;
 }

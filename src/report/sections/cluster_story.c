@@ -36,7 +36,7 @@ static struct message sentence_many_elections(const struct findings *f, struct s
 {
 	size_t elections = findings_controller_changes(f, s.from_ns, s.to_ns);
 	bool has_gaps = spans_covered(f->gaps, f->n_gaps, s) > 0;
-	struct message m = MESSAGE(ELECTIONS_COUNTED, message_number(elections));
+	struct message m = MESSAGE(ELECTIONS_COUNTED, elections);
 
 	for (const struct controller_span *c = f->controllers; c <= last; c++)
 		has_gaps |= c->is_unknown && c->to_ns > s.from_ns;
@@ -54,7 +54,8 @@ static struct message sentence_many_elections(const struct findings *f, struct s
 struct message sentence_controllers(const struct findings *f, struct span s)
 {
 	const struct controller_span *last = NULL;
-	struct message all = MESSAGE_NONE;
+	struct message_list spans = {0};
+	struct message all;
 	size_t n = 0;
 
 	for (size_t i = 0; f->observed && i < f->n_controllers; i++) {
@@ -64,20 +65,18 @@ struct message sentence_controllers(const struct findings *f, struct span s)
 			continue;
 		last = c;
 		if (n++)
-			message_append(&all, "", MESSAGE_PLAIN(THEN));
-		message_append(&all, "", sentence_controller_span(f, c, s));
+			message_list_add(&spans, MESSAGE_PLAIN(THEN));
+		message_list_add(&spans, sentence_controller_span(f, c, s));
 	}
+	all = message_list_join(&spans, "");
 	if (n > CONTROLLER_STATES_TOLD &&
-	    findings_controller_changes(f, s.from_ns, s.to_ns) > 1) {
-		message_release(&all);
+	    findings_controller_changes(f, s.from_ns, s.to_ns) > 1)
 		return sentence_many_elections(f, s, last);
-	}
 	if (n != 1 || last->is_unknown ||
 	    spans_covered(f->gaps, f->n_gaps, (struct span){s.from_ns, s.to_ns}))
-		return n ? MESSAGE(CONTROLLER_WAS, all) : all;
+		return n ? MESSAGE(CONTROLLER_WAS, all) : MESSAGE_NONE;
 	if (last->node >= 0)
 		return MESSAGE(CONTROLLER_SAME, all);
-	message_release(&all);
 	return MESSAGE(A_CONTROLLER_NONE, message_duration(s.to_ns - s.from_ns));
 }
 
@@ -114,15 +113,11 @@ struct sentences story_isr(const struct findings *f, size_t phase)
 		return all;
 	sentences_add(&all, 0,
 		      a->in_sync == b->in_sync && a->replicas == b->replicas
-			      ? MESSAGE(ISR_SAME, message_number(a->in_sync),
-					message_number(a->replicas))
-			      : MESSAGE(ISR_CHANGED, message_number(a->in_sync),
-					message_number(a->replicas),
-					message_number(b->in_sync),
-					message_number(b->replicas)));
+			      ? MESSAGE(ISR_SAME, a->in_sync, a->replicas)
+			      : MESSAGE(ISR_CHANGED, a->in_sync, a->replicas, b->in_sync,
+					b->replicas));
 	if (b->leaderless)
-		sentences_add(&all, 0,
-			      MESSAGE(LEADERLESS, message_number(b->leaderless)));
+		sentences_add(&all, 0, MESSAGE(LEADERLESS, b->leaderless));
 	if (phase_ends_without_controller(f, p))
 		sentences_add(&all, 0, MESSAGE_PLAIN(ISR_FROZEN));
 	return all;
@@ -188,9 +183,8 @@ struct message sentence_quorum(const struct findings *f)
 	const struct topology *t = &f->run->header.topology;
 	size_t voters = topology_voters(t);
 
-	return MESSAGE(SETUP_NODES, message_number(t->len),
-		       message_number(topology_brokers(t)), message_number(voters),
-		       message_number(quorum_minority(voters)));
+	return MESSAGE(SETUP_NODES, t->len, topology_brokers(t), voters,
+		       quorum_minority(voters));
 }
 
 /* With acks=all the ISR must keep its minimum; with less the leader alone is enough. */
@@ -202,25 +196,23 @@ struct message sentence_tolerance(const struct findings *f, size_t workload)
 	struct setting_value least;
 
 	if (w->kind == WORKLOAD_CONSUME)
-		return MESSAGE(A_BEAR_READ, message_text(w->name));
+		return MESSAGE(A_BEAR_READ, w->name);
 	if (w->kind != WORKLOAD_PRODUCE || !t)
 		return MESSAGE_NONE;
 	acks = acks_name(w->acks);
 	if (w->acks != ACKS_ALL)
-		return MESSAGE(A_BEAR_LEADER, message_text(w->name), message_text(acks),
+		return MESSAGE(A_BEAR_LEADER, w->name, acks,
 			       message_textf("%d", t->replication - 1),
 			       message_textf("%d", t->replication));
 	least = topic_min_isr_at(&f->run->settings, t->name, (size_t)t->replication,
 				 f->begin_ns);
 	if (!least.source)
-		return MESSAGE(A_BEAR_UNKNOWN, message_text(w->name), message_text(acks));
-	return message_make(
-		least.value > t->replication ? MSG_A_BEAR_NONE : MSG_A_BEAR_WRITE,
-		(struct message[]){message_text(w->name), message_text(acks),
-				   message_textf("%d", t->replication),
-				   message_textf("%d", (int)least.value),
-				   message_textf("%d", t->replication - (int)least.value),
-				   MESSAGE_NONE});
+		return MESSAGE(A_BEAR_UNKNOWN, w->name, acks);
+	return MESSAGE_OF(least.value > t->replication ? MSG_A_BEAR_NONE
+						       : MSG_A_BEAR_WRITE,
+			  w->name, acks, message_textf("%d", t->replication),
+			  message_textf("%d", (int)least.value),
+			  message_textf("%d", t->replication - (int)least.value));
 }
 
 /* ---- the measurement ---- */

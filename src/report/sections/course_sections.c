@@ -76,11 +76,9 @@ static void report_add_leader_changes(const struct report *r, size_t topic)
 					     : partitions);
 		strbuf_release(&moves[i].partitions);
 	}
-	caption = MESSAGE(PAGE_LEADER_CHANGES,
-			  message_text(r->f->run->header.plan.topics[topic].name));
+	caption = MESSAGE(PAGE_LEADER_CHANGES, r->f->run->header.plan.topics[topic].name);
 	report_add_table(r, &t, message_in(&caption, r->lang), true);
 	report_add_left_out(r, n, most);
-	message_release(&caption);
 }
 
 void section_leaders(const struct report *r)
@@ -145,11 +143,10 @@ static void report_add_warning(const struct report *r, const struct log_warning 
 
 	message_append(&who, " ", message_of_names(&w->nodes));
 	if (w->count > 1)
-		who = MESSAGE(WARNING_COUNTED, who, message_number(w->count),
+		who = MESSAGE(WARNING_COUNTED, who, w->count,
 			      message_at(w->last_ns - r->f->begin_ns));
 	(void)tree_add(r->tree, BLOCK_ITEM, "%s: " CODE_TEXT("%s"),
 		       message_in(&who, r->lang), w->text);
-	message_release(&who);
 }
 
 static void report_add_warnings(const struct report *r, const struct log_warnings *all)
@@ -169,9 +166,8 @@ static void report_add_warnings(const struct report *r, const struct log_warning
 		tree_close(r->tree);
 	}
 	if (all->len > most)
-		report_add_paragraph(
-			r, MESSAGE(WARNINGS_LEFT_OUT, message_number(all->len - most)),
-			STYLE_NONE);
+		report_add_paragraph(r, MESSAGE(WARNINGS_LEFT_OUT, all->len - most),
+				     STYLE_NONE);
 }
 
 void section_logs(const struct report *r)

@@ -8,7 +8,7 @@ static void coverage_append_why(struct message *m, const struct verdicts *v,
 				const struct coverage_item *x)
 {
 	if (x->why.en && !summary_states(v, x->why.en))
-		message_append(m, "", MESSAGE(ABOUT, message_copy(&x->why)));
+		message_append(m, "", MESSAGE(ABOUT, x->why));
 }
 
 struct sentences story_not_checked(const struct findings *f, const struct verdicts *v,
@@ -24,8 +24,7 @@ struct sentences story_not_checked(const struct findings *f, const struct verdic
 			continue;
 		coverage_append_why(&m, v, x);
 		if (x->how.en)
-			message_append(&m, "; ",
-				       MESSAGE(COVERAGE_HOW, message_copy(&x->how)));
+			message_append(&m, "; ", MESSAGE(COVERAGE_HOW, x->how));
 		sentences_add(&all, 0, MESSAGE(NOT_CHECKED, m));
 	}
 	return all;
@@ -34,17 +33,19 @@ struct sentences story_not_checked(const struct findings *f, const struct verdic
 struct message sentence_of_covered(const struct findings *f, const struct verdicts *v,
 				   enum covered_kind kind, enum coverage_state state)
 {
-	struct message all = MESSAGE_NONE;
+	struct message_list all = {0};
 
 	for (const struct coverage_item *x = NULL; (x = coverage_next(f, state, x));)
 		if (x->kind == kind &&
 		    (kind == COVERED_BUG || !summary_states(v, x->what.en))) {
-			message_append(&all, kind == COVERED_BUG ? ", " : "; ",
-				       message_copy(&x->what));
+			struct message m = x->what;
+
 			if (kind != COVERED_BUG)
-				coverage_append_why(&all, v, x);
+				coverage_append_why(&m, v, x);
+			message_list_add(&all, m);
 		}
-	return all;
+	return all.len ? message_list_join(&all, kind == COVERED_BUG ? ", " : "; ")
+		       : MESSAGE_NONE;
 }
 
 static void story_add_checked(const struct findings *f, struct sentences *all)
@@ -59,11 +60,9 @@ static void story_add_checked(const struct findings *f, struct sentences *all)
 
 		if (what.en && n++ < COVERAGE_SHOWN)
 			message_append(&m, "; ", what);
-		else
-			message_release(&what);
 	}
 	if (n > COVERAGE_SHOWN)
-		m = MESSAGE(COVERAGE_MORE, m, message_number(n - COVERAGE_SHOWN));
+		m = MESSAGE(COVERAGE_MORE, m, n - COVERAGE_SHOWN);
 	if (n)
 		sentences_add(all, 0, MESSAGE(COVERAGE_CHECKED, m));
 }
@@ -80,7 +79,7 @@ static struct message bugs_untried_like(const struct findings *f,
 			continue;
 		if (x < bug)
 			break;
-		message_append(&names, ", ", message_copy(&x->what));
+		message_append(&names, ", ", x->what);
 	}
 	return names;
 }
@@ -98,8 +97,7 @@ static void story_add_untried(const struct findings *f, struct sentences *all)
 			continue;
 		if (all->len == from)
 			sentences_add(all, 0, MESSAGE_PLAIN(BUGS_NOT_TRIED));
-		sentences_add(all, SENTENCE_DETAIL,
-			      MESSAGE(APP_CLIENT, names, message_copy(&x->why)));
+		sentences_add(all, SENTENCE_DETAIL, MESSAGE(APP_CLIENT, names, x->why));
 	}
 }
 
@@ -115,7 +113,7 @@ struct sentences story_coverage(const struct findings *f, const struct verdicts 
 	if (is_full)
 		story_add_checked(f, &all);
 	for (size_t i = 0; i < unchecked.len; i++)
-		sentences_add(&all, 0, message_copy(&unchecked.at[i].text));
+		sentences_add(&all, 0, unchecked.at[i].text);
 	sentences_release(&unchecked);
 	story_add_untried(f, &all);
 	if (faults.en)

@@ -40,7 +40,7 @@ struct message sentence_exit(const struct findings *f, const struct exit_finding
 	if (with_time)
 		m = MESSAGE(EXIT_AT, m, message_at(first->at_ns - f->begin_ns));
 	if (more)
-		m = MESSAGE(EXIT_REPEATED, m, message_number(more),
+		m = MESSAGE(EXIT_REPEATED, m, more,
 			    message_at(last->at_ns - f->begin_ns));
 	if (last->started_ns == NEVER)
 		return MESSAGE(EXIT_STAYED_DOWN, m);
@@ -49,8 +49,7 @@ struct message sentence_exit(const struct findings *f, const struct exit_finding
 
 struct message sentence_exit_cause(const struct exit_finding *x)
 {
-	return x->cause ? MESSAGE(EXIT_CAUSE, message_text(x->cause))
-			: MESSAGE_PLAIN(EXIT_NO_LOG);
+	return x->cause ? MESSAGE(EXIT_CAUSE, x->cause) : MESSAGE_PLAIN(EXIT_NO_LOG);
 }
 
 struct sentences story_exits(const struct findings *f)
@@ -81,8 +80,6 @@ void exits_append_text(const struct findings *f, struct strbuf *out)
 		char *log = exit_log_text(x, "  | ");
 
 		strbuf_addf(out, "\n%s\n  %s\n%s", what.en, why.en, log);
-		message_release(&what);
-		message_release(&why);
 		free(log);
 	}
 }

@@ -53,7 +53,7 @@ static void expectation_add_narrow_row(const struct report *r, struct table *t,
 				       const struct expect_result *j)
 {
 	const char *colour = style_mark(verdict_style(j->verdict));
-	struct message both = MESSAGE(PAGE_EXPECTED_OBSERVED, message_copy(&j->expected),
+	struct message both = MESSAGE(PAGE_EXPECTED_OBSERVED, j->expected,
 				      sentence_observed(r->v, j, true));
 
 	if (j->output)
@@ -99,7 +99,7 @@ static void expectation_add_row(const struct report *r, struct table *t,
 	else
 		report_add_cell(r, t, sentence_verdict(j->verdict));
 	report_add_cell(r, t, expectation_scope_name(r, j));
-	report_add_cell(r, t, message_copy(&j->expected));
+	report_add_cell(r, t, j->expected);
 	report_add_cell(r, t, sentence_observed(r->v, j, true));
 	if (r->detail == DETAIL_FULL && j->output)
 		t->cells[t->len - 1] = cell_with_output(t->cells[t->len - 1], j->output);
@@ -146,13 +146,11 @@ static void expectations_add_fold(const struct report *r, size_t first, size_t l
 
 	if (first == last)
 		return;
-	m = message_make(title,
-			 (struct message[]){message_number(last - first), MESSAGE_NONE});
+	m = MESSAGE_OF(title, last - first);
 	(void)tree_add(r->tree, BLOCK_FOLD, "%s", message_in(&m, r->lang));
 	tree_open(r->tree);
 	expectations_add_sorted(r, first, last, message_in(&m, r->lang));
 	tree_close(r->tree);
-	message_release(&m);
 }
 
 /* What did not hold is the reader's next question; the rest is folded. */

@@ -65,7 +65,7 @@ static struct ranked_findings findings_ranked(const struct findings *f,
 	return all;
 }
 
-/* Takes it; none: nothing is added. */
+/* None: nothing is added. */
 static void story_add_fix(struct sentences *all, struct message fix)
 {
 	if (fix.en)
@@ -81,12 +81,10 @@ static void story_add_example(struct sentences *all, const struct findings *f,
 	if (!name)
 		return;
 	if (kind)
-		sentences_add(
-			all, SENTENCE_DETAIL,
-			MESSAGE(HISTORY_EXAMPLE, message_text(kind), message_text(name)));
+		sentences_add(all, SENTENCE_DETAIL, MESSAGE(HISTORY_EXAMPLE, kind, name));
 	else
 		message_append(&all->at[all->len - 1].text, "; ",
-			       MESSAGE(HISTORY_SUCH_AS, message_text(name)));
+			       MESSAGE(HISTORY_SUCH_AS, name));
 	all->at[all->len - 1].example = example;
 	free(name);
 }
@@ -114,11 +112,11 @@ static struct message problem_cause(const struct application_client *c,
 		return message_text(c->seen->acks & USED_ACKS_0 ? "acks=0" : "acks=1");
 	if (p->kind == PROBLEM_RESENT && c->seen->renumbered)
 		return c->seen->renumbered >= p->count ? MESSAGE_PLAIN(FOUND_RENUMBERED)
-						       : message_copy(&p->text);
+						       : p->text;
 	for (size_t i = 0; i < ARRAY_LEN(rows); i++)
 		if (rows[i].kind == p->kind)
 			return message_make(rows[i].cause, NULL);
-	return message_copy(&p->text);
+	return p->text;
 }
 
 static void story_add_problem(struct sentences *all, const struct findings *f,
@@ -126,25 +124,23 @@ static void story_add_problem(struct sentences *all, const struct findings *f,
 			      const struct client_problem *p)
 {
 	const struct accepted_finding *accepted = problem_acceptance(f, c, p);
-	struct message m = message_copy(&c->name);
+	struct message m = c->name;
 
 	if (!p->count)
-		m = MESSAGE(APP_CLIENT, m, message_copy(&p->text));
+		m = MESSAGE(APP_CLIENT, m, p->text);
 	else if (problem_anomaly(p->kind) == ANOMALY_LOST)
-		m = MESSAGE(FOUND_LOST, message_number(p->count), m, problem_cause(c, p));
+		m = MESSAGE(FOUND_LOST, p->count, m, problem_cause(c, p));
 	else
-		m = MESSAGE(FOUND_DUPLICATED, message_number(p->count), m,
-			    problem_cause(c, p));
+		m = MESSAGE(FOUND_DUPLICATED, p->count, m, problem_cause(c, p));
 	if (p->place.en)
-		message_append(&m, "", MESSAGE(ABOUT, message_copy(&p->place)));
+		message_append(&m, "", MESSAGE(ABOUT, p->place));
 	if (p->in_deployment)
 		message_append(&m, ", ",
 			       p->in_deployment == p->count
 				       ? MESSAGE_PLAIN(DEPLOY_ALL)
-				       : MESSAGE(DEPLOY_SHARE,
-						 message_number(p->in_deployment)));
+				       : MESSAGE(DEPLOY_SHARE, p->in_deployment));
 	if (accepted && accepted->reason)
-		m = MESSAGE(ACCEPTED_REASON, m, message_text(accepted->reason));
+		m = MESSAGE(ACCEPTED_REASON, m, accepted->reason);
 	if (accepted)
 		sentences_add(all, 0, MESSAGE(ACCEPTED_BUG, m));
 	else
@@ -169,9 +165,7 @@ static void story_add_unused_acceptances(struct sentences *all, const struct fin
 		if (x->state != ACCEPTANCE_FOUND)
 			sentences_add(
 				all, 0,
-				message_make(texts[x->state],
-					     (struct message[]){acceptance_name(&x->of),
-								MESSAGE_NONE}));
+				MESSAGE_OF(texts[x->state], acceptance_name(&x->of)));
 	}
 }
 
@@ -229,8 +223,7 @@ static size_t story_add_steps(struct sentences *all, const struct findings *f,
 			next_steps_add(told,
 				       (struct next_step){
 					       .kind = ADVICE_NONE,
-					       .text = message_copy(
-						       &f->design.weaknesses[i].remedy)});
+					       .text = f->design.weaknesses[i].remedy});
 	for (size_t i = from; i < told->len; i++)
 		sentences_add(all, SENTENCE_DETAIL, next_step_labelled(&told->at[i]));
 	free(own.at);
@@ -267,11 +260,10 @@ static void story_add_failure(struct sentences *all, const struct findings *f,
 static void story_add_cause(struct sentences *all, const struct verdicts *v,
 			    const struct cause *c)
 {
-	struct message m = message_copy(&c->prevented);
+	struct message m = c->prevented;
 
 	if (!sentence_states(v, c->first->why.en))
-		m = MESSAGE(UNDECIDED_WHY, m, message_copy(&c->first->why),
-			    message_text(code_text(c->first->code)));
+		m = MESSAGE(UNDECIDED_WHY, m, c->first->why, code_text(c->first->code));
 	sentences_add(all, 0, MESSAGE(UNDECIDED, m));
 }
 
@@ -291,7 +283,7 @@ static void story_add_peculiarities(struct sentences *all, const struct findings
 			is_told |= strcmp(told->at[k].text.en, p->fix.en) == 0;
 		sentences_add(all, 0, peculiarity_told(p));
 		if (!is_told)
-			story_add_fix(all, message_copy(&p->fix));
+			story_add_fix(all, p->fix);
 	}
 	peculiarities_release(&found);
 }
@@ -316,8 +308,8 @@ struct sentences story_findings(const struct findings *f, const struct verdicts 
 	for (size_t i = 0; i < v->summary.n_causes; i++)
 		if (!v->summary.causes[i].has_ended_run)
 			story_add_cause(&all, v, &v->summary.causes[i]);
-	sentences_add(&all, 0, message_copy(&v->remark));
-	story_add_fix(&all, message_copy(&v->fix));
+	sentences_add(&all, 0, v->remark);
+	story_add_fix(&all, v->fix);
 	/* The fix of the verdict must not seem to be theirs. */
 	if (v->fix.en)
 		story_add_peculiarities(&all, f, &told);

@@ -14,8 +14,7 @@ struct message sentence_history_time(const struct findings *f,
 struct message sentence_history_step(const struct findings *f,
 				     const struct history_step *s)
 {
-	struct message m = s->action ? sentence_action_done(f, s->action)
-				     : message_copy(&s->text);
+	struct message m = s->action ? sentence_action_done(f, s->action) : s->text;
 
 	if (s->action && s->action->in_effect.to_ns != NOT_ENDED)
 		message_append(
@@ -46,7 +45,5 @@ void section_history(const struct report *r, const struct history *h)
 			history_step_mood(&h->steps[i]);
 		free(label);
 		free(text);
-		message_release(&when);
-		message_release(&what);
 	}
 }

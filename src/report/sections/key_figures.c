@@ -8,7 +8,6 @@
 /* Of those that only a failed expectation has. The findings above them list all. */
 enum { FAILURES_SHOWN = 2 };
 
-/* Takes the messages. */
 static void key_figure_add(const struct report *r, struct message what,
 			   struct message value, struct message note, enum style mood)
 {
@@ -20,8 +19,6 @@ static void key_figure_add(const struct report *r, struct message what,
 	tree_open(r->tree);
 	report_add_paragraph(r, note, STYLE_NONE);
 	tree_close(r->tree);
-	message_release(&what);
-	message_release(&value);
 }
 
 /* Duplicates are named only if there are some. */
@@ -38,7 +35,7 @@ static struct message figure_note(const struct verdicts *v, const struct figure 
 	if (x->kind == FIGURE_FAILURE ||
 	    (x->state == FIGURE_NOT_RECORDED && summary_states(v, x->whose.en)))
 		return MESSAGE_NONE;
-	note = message_copy(&x->whose);
+	note = x->whose;
 	if (x->window)
 		message_append(&note, ": ", sentence_main_reason(x->window));
 	return note;
@@ -54,7 +51,7 @@ struct sentences story_figures(const struct verdicts *v)
 
 		if (x->kind == FIGURE_FAILURE || !figure_is_headline(x))
 			continue;
-		m = MESSAGE(STORY_WHY, message_copy(&x->what), message_copy(&x->text));
+		m = MESSAGE(STORY_WHY, x->what, x->text);
 		note = figure_note(v, x);
 		if (note.en)
 			message_append(&m, "", MESSAGE(ABOUT, note));
@@ -72,8 +69,7 @@ static void key_figures_add_summary(const struct report *r)
 
 		if (x->kind == FIGURE_FAILURE ? failures++ < FAILURES_SHOWN
 					      : figure_is_headline(x))
-			key_figure_add(r, message_copy(&x->what), message_copy(&x->text),
-				       figure_note(r->v, x),
+			key_figure_add(r, x->what, x->text, figure_note(r->v, x),
 				       x->failure ? STYLE_BAD : STYLE_NONE);
 	}
 }
@@ -90,8 +86,7 @@ void section_key_figures(const struct report *r)
 
 		if (rate.en)
 			key_figure_add(r, MESSAGE_PLAIN(PAGE_THROUGHPUT), rate,
-				       MESSAGE(STORY_WHY,
-					       message_text(plan->workloads[i].name),
+				       MESSAGE(STORY_WHY, plan->workloads[i].name,
 					       sentence_load_latency(f, i)),
 				       STYLE_NONE);
 	}

@@ -13,7 +13,7 @@ enum { ROWS_OPEN = 8 };
 /* "1, 2, 7 to 9" */
 static struct message sentence_ranges(const struct ids *sorted)
 {
-	struct message all = MESSAGE_NONE;
+	struct message_list all = {0};
 
 	for (size_t i = 0, end; i < sorted->len; i = end) {
 		struct message range = message_textf("%" PRId32, sorted->id[i]);
@@ -25,9 +25,9 @@ static struct message sentence_ranges(const struct ids *sorted)
 		if (sorted->id[end - 1] != sorted->id[i])
 			range = MESSAGE(PAGE_RANGE, range,
 					message_textf("%" PRId32, sorted->id[end - 1]));
-		message_append(&all, ", ", range);
+		message_list_add(&all, range);
 	}
-	return all;
+	return message_list_join(&all, ", ");
 }
 
 /* Successive outages with the same reason have the same evidence, which is given once. */
@@ -42,10 +42,8 @@ static struct message outage_explanation(const struct findings *f,
 	message_append(&m, "\n", sentence_cause(f, w));
 	if (errors.en && sum->n == 1)
 		message_append(&m, "; ", errors);
-	else
-		message_release(&errors);
 	if (w->why.n_evidence && !(before && windows_share_reason(w, before)))
-		message_append(&m, "\n", message_copy(&w->why.evidence[0]));
+		message_append(&m, "\n", w->why.evidence[0]);
 	if (topology_is_external(&f->run->header.topology) && !sum->first->unstarted)
 		message_append(&m, "\n",
 			       MESSAGE(BEGAN_AT_TIME,
@@ -64,7 +62,7 @@ static void outage_add_row(const struct report *r, struct table *t,
 	const struct window *w = sum.longest;
 
 	report_add_cell(r, t,
-			sum.n > 1 ? MESSAGE(PAGE_OUTAGE_COUNT, message_number(sum.n))
+			sum.n > 1 ? MESSAGE(PAGE_OUTAGE_COUNT, sum.n)
 				  : findings_target(r->f, w->workload, w->partition));
 	TABLE_ADD(t,
 		  sum.first->unstarted ? phrase_template(MSG_PAGE_BEFORE_BEGIN, r->lang)
@@ -116,11 +114,10 @@ static void outages_add_table(const struct report *r, size_t workload, const cha
 		     MSG_PAGE_RECORDS, MSG_PAGE_NEVER_SERVED, MSG_PAGE_REASON);
 	shown = outages_add_rows(r, &t, workload);
 	if (all > ROWS_OPEN) {
-		struct message count = MESSAGE(PAGE_OUTAGE_COUNT, message_number(all));
+		struct message count = MESSAGE(PAGE_OUTAGE_COUNT, all);
 
 		(void)tree_add(r->tree, BLOCK_FOLD, "%s: %s", name,
 			       message_in(&count, r->lang));
-		message_release(&count);
 		tree_open(r->tree);
 	}
 	report_add_table(r, &t, name, all <= ROWS_OPEN);
@@ -172,7 +169,6 @@ void section_outages(const struct report *r)
 							? MSG_STATE_NOT_MEASURED
 							: MSG_PAGE_NONE,
 						r->lang));
-		message_release(&name);
 	}
 	outages_add_meanings(r);
 }

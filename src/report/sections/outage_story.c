@@ -90,7 +90,6 @@ static struct message stage_name(const struct outage_stage *s,
 	return sentence_reason(s->reason);
 }
 
-/* Takes `name`. */
 static struct message stage_with_evidence(const struct findings *f,
 					  const struct window *w,
 					  const struct hit_partitions *hit,
@@ -99,10 +98,10 @@ static struct message stage_with_evidence(const struct findings *f,
 	const struct outage_stage *s = window_main_stage(w);
 
 	if (w->why.n_evidence)
-		name = MESSAGE(STORY_WHY, name, message_copy(&w->why.evidence[0]));
+		name = MESSAGE(STORY_WHY, name, w->why.evidence[0]);
 	if (hit->waiting && hit->follower != NO_NODE && s && !s->is_election)
 		message_append(&name, "; ",
-			       MESSAGE(STAGE_KEPT_LEADER, message_number(hit->waiting),
+			       MESSAGE(STAGE_KEPT_LEADER, hit->waiting,
 				       sentence_node(f, hit->follower)));
 	return name;
 }

@@ -1,7 +1,7 @@
 /*
  * outage_story.h - the causes of an outage, in the order in which they followed each other.
  *
- * Pure. Owner: the caller releases messages. Threads: any. Fails: never.
+ * Pure. Threads: any. Fails: never.
  */
 #ifndef REPORT_SECTIONS_OUTAGE_STORY_H
 #define REPORT_SECTIONS_OUTAGE_STORY_H

@@ -16,22 +16,20 @@ static size_t output_errors_named(const struct output_digest *d)
 
 struct message sentence_output(struct message name, const struct output_digest *d)
 {
-	struct message m = d->lines
-				   ? MESSAGE(OUTPUT_LINES, name, message_number(d->lines))
-				   : MESSAGE(OUTPUT_NOTHING, name);
+	struct message m = d->lines ? MESSAGE(OUTPUT_LINES, name, d->lines)
+				    : MESSAGE(OUTPUT_NOTHING, name);
 
 	for (size_t i = 0; i < output_errors_named(d); i++)
 		message_append(&m, ", ",
-			       MESSAGE(OUTPUT_ERRORS, message_number(d->kinds[i].count),
-				       message_text(d->kinds[i].first->kind)));
+			       MESSAGE(OUTPUT_ERRORS, d->kinds[i].count,
+				       d->kinds[i].first->kind));
 	return d->has_gap ? MESSAGE(OUTPUT_GAP, m) : m;
 }
 
 struct message sentence_output_alike(const struct findings *f,
 				     const struct output_kind *k)
 {
-	return MESSAGE(OUTPUT_ALIKE, message_number(k->count),
-		       message_at(k->last->at_ns - f->begin_ns));
+	return MESSAGE(OUTPUT_ALIKE, k->count, message_at(k->last->at_ns - f->begin_ns));
 }
 
 char *output_line_shown(const struct output_line *l)
@@ -64,7 +62,7 @@ void story_add_output_errors(struct sentences *all, const struct findings *f,
 		sentences_add(all, SENTENCE_DETAIL,
 			      MESSAGE(P_OF,
 				      message_at(d.kinds[i].first->at_ns - f->begin_ns),
-				      message_text(line)));
+				      line));
 		free(line);
 	}
 	free(d.kinds);

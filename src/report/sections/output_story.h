@@ -5,7 +5,7 @@
 #include "analyse/application/programs.h"
 #include "report/sections/sentences.h"
 
-/* "producer.py printed 36 lines, 18 with KafkaTimeoutError". Takes `name`. */
+/* "producer.py printed 36 lines, 18 with KafkaTimeoutError". */
 struct message sentence_output(struct message name, const struct output_digest *d);
 
 /* "18 such lines, the last at +70.12 s" */

@@ -30,7 +30,6 @@ static void story_tell_errors_once(struct story *s, const struct report *r)
 			instead = MSG_SEE_VERDICT;
 		if (instead == MSG_COUNT)
 			continue;
-		message_release(&x->what);
 		x->what = sentence_action_failure(r->f, x->failed,
 						  message_make(instead, NULL));
 	}
@@ -53,9 +52,8 @@ static void story_line_add(const struct report *r, const struct story_line *line
 	    strcmp(before->why.en, line->why.en) == 0)
 		(void)tree_add(r->tree, BLOCK_PARAGRAPH, "for the same reason");
 	else
-		report_add_paragraph(r, message_copy(&line->why), STYLE_NONE);
+		report_add_paragraph(r, line->why, STYLE_NONE);
 	tree_close(r->tree);
-	message_release(&when);
 	free(what);
 }
 
@@ -94,7 +92,7 @@ void section_remarks(const struct report *r)
 	struct sentences all = story_remarks(r->f, r->v);
 
 	for (size_t i = 0; i < all.len; i++)
-		report_add_paragraph(r, message_copy(&all.at[i].text), STYLE_WARNING);
+		report_add_paragraph(r, all.at[i].text, STYLE_WARNING);
 	sentences_release(&all);
 }
 

@@ -63,7 +63,6 @@ static void prose_setup(const struct findings *f, struct strbuf *out)
 	struct message nodes = sentence_quorum(f);
 
 	strbuf_addf(out, "%s", nodes.en);
-	message_release(&nodes);
 	for (size_t i = 0; i < f->run->header.topology.hosts.len; i++)
 		setup_print_host(&a, i);
 	for (size_t i = 0; i < a.plan->n_topics; i++)

@@ -22,7 +22,6 @@ static void records_append_damage(const struct report *r, const struct tally *su
 			continue;
 		note = story_loss_remark(r->f, r->v, &s);
 		all_noted &= note.en != NULL;
-		message_release(&note);
 		strbuf_addf(&names, "%s%s, acks=%s", names.len ? "; " : "", w->name,
 			    acks_name(w->acks));
 	}

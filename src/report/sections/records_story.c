@@ -52,29 +52,25 @@ struct table records_table(const struct findings *f, enum lang lang)
 
 struct sentences story_record_counts(const struct findings *f, const struct subject *s)
 {
-	struct sentences all = sentences_of(
-		MESSAGE(RECORDS_SUM, subject_name(f, s), message_number(s->tally.sent),
-			message_number(s->tally.acked), message_number(s->tally.rejected),
-			message_number(s->tally.unknown)));
+	struct sentences all = sentences_of(MESSAGE(RECORDS_SUM, subject_name(f, s),
+						    s->tally.sent, s->tally.acked,
+						    s->tally.rejected, s->tally.unknown));
 
 	sentences_add(&all, SENTENCE_DETAIL | (s->tally.lost ? SENTENCE_BAD : 0),
 		      MESSAGE(RECORDS_DEFECTS, story_verified_count(f, s->tally.lost),
 			      story_verified_count(f, s->tally.duplicated),
 			      story_verified_count(f, s->tally.reordered),
-			      message_number(s->tally.unverified),
-			      message_number(s->tally.unaccounted)));
+			      s->tally.unverified, s->tally.unaccounted));
 	if (s->tally.overwritten)
 		sentences_add(&all, SENTENCE_DETAIL | SENTENCE_BAD,
-			      MESSAGE(INCONSISTENT_OFFSETS,
-				      message_number(s->tally.overwritten)));
+			      MESSAGE(INCONSISTENT_OFFSETS, s->tally.overwritten));
 	if (s->tally.expired || s->tally.compacted)
-		sentences_add(&all, SENTENCE_DETAIL,
-			      MESSAGE(RECORDS_REMOVED, message_number(s->tally.expired),
-				      message_number(s->tally.compacted)));
-	if (s->tally.unknown_found)
 		sentences_add(
 			&all, SENTENCE_DETAIL,
-			MESSAGE(RECORDS_WRITTEN, message_number(s->tally.unknown_found)));
+			MESSAGE(RECORDS_REMOVED, s->tally.expired, s->tally.compacted));
+	if (s->tally.unknown_found)
+		sentences_add(&all, SENTENCE_DETAIL,
+			      MESSAGE(RECORDS_WRITTEN, s->tally.unknown_found));
 	return all;
 }
 
@@ -87,7 +83,6 @@ struct message sentence_loss(const struct findings *f, const struct loss *l)
 
 	if (strcmp(from.en, to.en) == 0) {
 		when = MESSAGE(LOSS_AT, from);
-		message_release(&to);
 	} else {
 		when = MESSAGE(LOSS_BETWEEN, from, to);
 	}
@@ -95,15 +90,11 @@ struct message sentence_loss(const struct findings *f, const struct loss *l)
 		message_append(&where, ", ",
 			       findings_target(f, l->workload, l->partitions.id[i]));
 	if (l->partitions.len > NAMES_SHOWN)
-		where = MESSAGE(STORY_MORE, where,
-				message_number(l->partitions.len - NAMES_SHOWN));
+		where = MESSAGE(STORY_MORE, where, l->partitions.len - NAMES_SHOWN);
 	/* Its partitions are known only of the first lost records. */
-	if (f->workloads[l->workload].perf) {
-		message_release(&where);
+	if (f->workloads[l->workload].perf)
 		where = message_text(w->topic);
-	}
-	return MESSAGE(LOSS, message_text(w->name), message_text(acks_name(w->acks)),
-		       message_number(l->damage.records), where, when);
+	return MESSAGE(LOSS, w->name, acks_name(w->acks), l->damage.records, where, when);
 }
 
 static struct message sentence_new_leader(const struct findings *f, const struct loss *l,
@@ -112,15 +103,12 @@ static struct message sentence_new_leader(const struct findings *f, const struct
 	struct message old = sentence_node(f, l->old_leader);
 
 	if (l->damage.action >= 0)
-		old = MESSAGE(NODE_AFTER_ACTION, old,
-			      message_text(f->actions[l->damage.action].kind),
+		old = MESSAGE(NODE_AFTER_ACTION, old, f->actions[l->damage.action].kind,
 			      message_at(f->actions[l->damage.action].requested_ns -
 					 f->begin_ns));
-	return message_make(
-		id, (struct message[]){
-			    sentence_node(f, l->new_leader),
-			    findings_target(f, l->workload, l->partitions.id[0]), old,
-			    message_at(l->cause_ns - f->begin_ns), MESSAGE_NONE});
+	return MESSAGE_OF(id, sentence_node(f, l->new_leader),
+			  findings_target(f, l->workload, l->partitions.id[0]), old,
+			  message_at(l->cause_ns - f->begin_ns));
 }
 
 struct message sentence_loss_cause(const struct findings *f, const struct loss *l)
@@ -134,12 +122,10 @@ struct message sentence_loss_cause(const struct findings *f, const struct loss *
 			       sentence_node(f, l->new_leader),
 			       findings_target(f, l->workload, l->partitions.id[0]));
 	case LOSS_TOPIC_DELETED:
-		return MESSAGE(
-			EXIT_AT,
-			MESSAGE(TOPIC_DELETED,
-				message_text(f->run->header.plan.workloads[l->workload]
-						     .topic)),
-			message_at(l->cause_ns - f->begin_ns));
+		return MESSAGE(EXIT_AT,
+			       MESSAGE(TOPIC_DELETED,
+				       f->run->header.plan.workloads[l->workload].topic),
+			       message_at(l->cause_ns - f->begin_ns));
 	case LOSS_TOMBSTONE_MISSED:
 		return MESSAGE(KEYS_RETURNED, sentence_node(f, l->new_leader));
 	case LOSS_NOT_COPIED: return sentence_new_leader(f, l, MSG_LOSS_NOT_COPIED);
@@ -171,16 +157,14 @@ struct sentences story_wrong_records(const struct findings *f, const struct subj
 				      sentence_loss_cause(f, l)));
 	if (s->tally.rejected_found)
 		sentences_add(&all, SENTENCE_DETAIL,
-			      MESSAGE(RECORDS_CONTRADICTION,
-				      message_number(s->tally.rejected_found)));
+			      MESSAGE(RECORDS_CONTRADICTION, s->tally.rejected_found));
 	for (size_t i = 0; i < ledger->n_first_lost; i++)
 		sentences_add(&all, SENTENCE_DETAIL,
 			      MESSAGE(LOST_LINE,
 				      sentence_lost_record(f, &ledger->first_lost[i])));
 	if (s->tally.lost > ledger->n_first_lost && ledger->n_first_lost)
 		sentences_add(&all, SENTENCE_DETAIL,
-			      MESSAGE(LOST_MORE, message_number(s->tally.lost -
-								ledger->n_first_lost)));
+			      MESSAGE(LOST_MORE, s->tally.lost - ledger->n_first_lost));
 	return all;
 }
 
@@ -188,9 +172,8 @@ struct sentences story_wrong_records(const struct findings *f, const struct subj
 
 struct message sentence_skip(const struct findings *f, const struct skipped_records *k)
 {
-	return MESSAGE(NEVER_RECEIVED,
-		       message_text(f->run->header.plan.workloads[k->workload].name),
-		       message_number(k->records));
+	return MESSAGE(NEVER_RECEIVED, f->run->header.plan.workloads[k->workload].name,
+		       k->records);
 }
 
 struct message sentence_skip_cause(const struct skipped_records *k)
@@ -216,46 +199,34 @@ struct message sentence_transactions(const struct findings *f,
 				     const struct transactions_finding *x)
 {
 	const char *who = f->run->header.plan.workloads[x->workload].name;
-	struct message m = MESSAGE(TRANSACTIONS, message_text(who),
-				   message_number(x->committed),
-				   message_number(x->aborted));
+	struct message m = MESSAGE(TRANSACTIONS, who, x->committed, x->aborted);
 
 	if (x->aborted_on_purpose)
 		message_append(&m, " ",
-			       MESSAGE(TRANSACTIONS_ON_PURPOSE,
-				       message_number(x->aborted_on_purpose),
-				       message_number(x->records_aborted_on_purpose)));
+			       MESSAGE(TRANSACTIONS_ON_PURPOSE, x->aborted_on_purpose,
+				       x->records_aborted_on_purpose));
 	if (x->in_doubt)
-		message_append(
-			&m, ", ",
-			MESSAGE(TRANSACTIONS_IN_DOUBT, message_number(x->in_doubt)));
+		message_append(&m, ", ", MESSAGE(TRANSACTIONS_IN_DOUBT, x->in_doubt));
 	if (x->torn || !f->ended_early)
-		message_append(&m, ", ",
-			       MESSAGE(TRANSACTIONS_TORN, message_number(x->torn)));
+		message_append(&m, ", ", MESSAGE(TRANSACTIONS_TORN, x->torn));
 	if (x->aborted_visible)
 		message_append(&m, ", ",
-			       MESSAGE(TRANSACTIONS_VISIBLE,
-				       message_number(x->aborted_visible)));
+			       MESSAGE(TRANSACTIONS_VISIBLE, x->aborted_visible));
 	if (x->is_copying && !f->ended_early)
 		message_append(&m, "; ",
-			       MESSAGE(TRANSACTIONS_COPIED, message_number(x->copied),
-				       message_number(x->not_copied),
-				       message_number(x->copied_again)));
+			       MESSAGE(TRANSACTIONS_COPIED, x->copied, x->not_copied,
+				       x->copied_again));
 	if (x->unverified)
-		message_append(
-			&m, ", ",
-			MESSAGE(TRANSACTIONS_UNVERIFIED, message_number(x->unverified)));
+		message_append(&m, ", ", MESSAGE(TRANSACTIONS_UNVERIFIED, x->unverified));
 	if (x->fenced)
-		message_append(&m, "; ",
-			       MESSAGE(TRANSACTIONS_FENCED, message_number(x->fenced)));
+		message_append(&m, "; ", MESSAGE(TRANSACTIONS_FENCED, x->fenced));
 	if (x->blocked_ns)
 		message_append(&m, "; ",
 			       MESSAGE(TRANSACTIONS_BLOCKED,
 				       message_duration(x->blocked_ns),
 				       message_at(x->blocked_at_ns - f->begin_ns)));
 	if (x->held_back)
-		message_append(&m, "; ",
-			       MESSAGE(TRANSACTIONS_HIDE, message_number(x->held_back)));
+		message_append(&m, "; ", MESSAGE(TRANSACTIONS_HIDE, x->held_back));
 	return m;
 }
 
@@ -267,9 +238,8 @@ static struct message sentence_broken_transaction(const struct findings *f,
 					 ? MESSAGE_PLAIN(ABORTED)
 					 : MESSAGE_PLAIN(IN_DOUBT);
 
-	return MESSAGE(TRANSACTION_BROKEN, outcome, message_number(b->found),
-		       message_number(b->records), message_number(b->first),
-		       message_number(b->next - 1), message_at(b->begin_ns - f->begin_ns),
+	return MESSAGE(TRANSACTION_BROKEN, outcome, b->found, b->records, b->first,
+		       b->next - 1, message_at(b->begin_ns - f->begin_ns),
 		       message_at(b->done_ns - f->begin_ns));
 }
 
@@ -297,9 +267,7 @@ struct sentences story_other_records(const struct findings *f)
 			      MESSAGE(STORY_WHY, sentence_skip(f, &f->skips[i]),
 				      sentence_skip_cause(&f->skips[i])));
 	if (unchecked_foreign_records(f))
-		sentences_add(
-			&all, 0,
-			MESSAGE(FOREIGN, message_number(unchecked_foreign_records(f))));
+		sentences_add(&all, 0, MESSAGE(FOREIGN, unchecked_foreign_records(f)));
 	return all;
 }
 
@@ -337,7 +305,7 @@ static void story_add_odd_replicas(struct sentences *all, const struct findings 
 	}
 	if (n > REPLICAS_SHOWN)
 		sentences_add(all, SENTENCE_DETAIL,
-			      MESSAGE(REPLICAS_MORE, message_number(n - REPLICAS_SHOWN)));
+			      MESSAGE(REPLICAS_MORE, n - REPLICAS_SHOWN));
 }
 
 struct sentences story_replicas(const struct findings *f)
@@ -350,11 +318,9 @@ struct sentences story_replicas(const struct findings *f)
 					    ? MESSAGE_PLAIN(EXTERNAL_NO_REPLICAS)
 					    : MESSAGE_PLAIN(REPLICAS_NONE));
 	if (r->same == r->len)
-		return sentences_of(MESSAGE(REPLICAS_SAME, message_number(r->len)));
+		return sentences_of(MESSAGE(REPLICAS_SAME, r->len));
 	sentences_add(&all, r->differ ? SENTENCE_BAD : 0,
-		      MESSAGE(REPLICAS_DIFFER, message_number(r->len),
-			      message_number(r->differ), message_number(r->same),
-			      message_number(r->unread)));
+		      MESSAGE(REPLICAS_DIFFER, r->len, r->differ, r->same, r->unread));
 	story_add_odd_replicas(&all, f, true);
 	story_add_odd_replicas(&all, f, false);
 	return all;

@@ -5,8 +5,7 @@ enum { CHANGES_SHOWN = 8 };
 static struct message change_text(const struct replacement_change *c)
 {
 	if (c->from && c->to)
-		return MESSAGE(REPLACED_FROM_TO, message_text(c->subject),
-			       message_text(c->from), message_text(c->to));
+		return MESSAGE(REPLACED_FROM_TO, c->subject, c->from, c->to);
 	if (c->from)
 		return message_textf("%s (%s)", c->subject, c->from);
 	return c->to ? message_textf("%s=%s", c->subject, c->to)
@@ -22,15 +21,14 @@ static struct message changes_text(const struct replacement *r,
 	for (size_t i = 0; i < r->n_changes; i++)
 		if (r->changes[i].kind == kind && n++ < shown)
 			message_append(&all, ", ", change_text(&r->changes[i]));
-	return n > shown ? MESSAGE(REPLACED_MORE, all, message_number(n - shown)) : all;
+	return n > shown ? MESSAGE(REPLACED_MORE, all, n - shown) : all;
 }
 
 static struct message replaced_nodes_text(const struct replacement *r, const char *image)
 {
 	struct message brokers = changes_text(r, REPLACED_BROKER, NAMES_SHOWN);
 	struct message removed = changes_text(r, REPLACED_REMOVED, NAMES_SHOWN);
-	struct message all = MESSAGE(REPLACED_BY, message_number((uint64_t)r->nodes),
-				     message_text(image ? image : "?"),
+	struct message all = MESSAGE(REPLACED_BY, r->nodes, image ? image : "?",
 				     brokers.en ? brokers : message_text("?"));
 
 	return MESSAGE(REPLACED_MEANING,

@@ -45,7 +45,6 @@ void report_add_paragraph(const struct report *r, struct message m, enum style m
 	if (text)
 		tree_add(r->tree, BLOCK_PARAGRAPH, "%s", text)->mood = mood;
 	free(text);
-	message_release(&m);
 }
 
 void report_add_titles(const struct report *r, struct table *t, const enum msg_id *ids,
@@ -58,7 +57,6 @@ void report_add_titles(const struct report *r, struct table *t, const enum msg_i
 void report_add_cell(const struct report *r, struct table *t, struct message m)
 {
 	*GROW(t->cells, t->len) = styled_of_plain(message_in(&m, r->lang));
-	message_release(&m);
 }
 
 void report_add_table(const struct report *r, struct table *t, const char *name,
@@ -73,7 +71,6 @@ void report_add_table(const struct report *r, struct table *t, const char *name,
 
 			free(t->cells[i]);
 			t->cells[i] = xstrdup(message_in(&figure, r->lang));
-			message_release(&figure);
 		}
 	b = tree_add_table(r->tree, t);
 	b->note = styled_of_plain(name);
@@ -109,10 +106,8 @@ static void section_ids(const struct report *r)
 	size_t n = 0;
 
 	for (size_t i = 0; i < all.len; i++)
-		if (all.at[i].flags & SENTENCE_DETAIL &&
-		    summary_states(r->v, all.at[i].text.en))
-			message_release(&all.at[i].text);
-		else
+		if (!(all.at[i].flags & SENTENCE_DETAIL) ||
+		    !summary_states(r->v, all.at[i].text.en))
 			all.at[n++] = all.at[i];
 	all.len = n;
 	report_add(r, all, STYLE_BAD);
@@ -142,14 +137,11 @@ static void section_replaced(const struct report *r)
 	const struct run_header *h = &r->f->run->header;
 
 	if (report_is_check_screen(r) && h->replacement.nodes > 0) {
-		message_release(&all.at->text);
 		/* The sentence of a PASS says it. */
 		if (r->v->overall == VERDICT_PASS)
 			memmove(all.at, all.at + 1, --all.len * sizeof(*all.at));
 		else
-			all.at->text = MESSAGE(
-				REPLACED_VERDICT,
-				message_number((uint64_t)h->replacement.nodes));
+			all.at->text = MESSAGE(REPLACED_VERDICT, h->replacement.nodes);
 	}
 	report_add(r, all, STYLE_WARNING);
 }
@@ -184,7 +176,6 @@ static void section_exits(const struct report *r)
 			(void)tree_add(r->tree, BLOCK_CODE, "%s", log);
 			tree_close(r->tree);
 		}
-		message_release(&title);
 		free(log);
 	}
 }
@@ -194,7 +185,7 @@ static void section_measurement(const struct report *r)
 	struct sentences all = story_measurement(r->f);
 
 	for (size_t i = 0; i < r->f->n_notes; i++)
-		sentences_add(&all, 0, message_copy(&r->f->notes[i]));
+		sentences_add(&all, 0, r->f->notes[i]);
 	report_add(r, all, STYLE_BAD);
 }
 

@@ -114,7 +114,7 @@ section_fn section_phases, section_actions, section_outages, section_availabilit
 /* Takes them. See tree_add_sentences(). */
 void report_add(const struct report *r, struct sentences all, enum style bad);
 void report_add_phrase(const struct report *r, enum msg_id id);
-/* Takes the message; none: nothing is added. */
+/* None: nothing is added. */
 void report_add_paragraph(const struct report *r, struct message m, enum style mood);
 void report_add_titles(const struct report *r, struct table *t, const enum msg_id *ids,
 		       size_t n);
@@ -122,7 +122,6 @@ void report_add_titles(const struct report *r, struct table *t, const enum msg_i
 	report_add_titles(r, t, (const enum msg_id[]){__VA_ARGS__},    \
 			  sizeof((const enum msg_id[]){__VA_ARGS__}) / \
 				  sizeof(enum msg_id))
-/* Takes the message. */
 void report_add_cell(const struct report *r, struct table *t, struct message m);
 /* Takes the cells. Those on the right are figures, which get the language's units. */
 void report_add_table(const struct report *r, struct table *t, const char *name,

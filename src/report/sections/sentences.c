@@ -8,9 +8,9 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "messages/labels.h"
+#include "messages/styled.h"
 #include "model/kafka/kafka_error.h"
 #include "model/plan/expectation.h"
-#include "report/render/styled.h"
 #include "report/sections/arrival_story.h"
 #include "report/sections/records_story.h"
 
@@ -33,10 +33,8 @@ struct sentences sentences_of(struct message text)
 
 void sentences_release(struct sentences *all)
 {
-	while (all->len > 0)
-		message_release(&all->at[--all->len].text);
 	free(all->at);
-	all->at = NULL;
+	*all = (struct sentences){0};
 }
 
 void sentences_append_lines(struct sentences all, struct strbuf *out)
@@ -69,17 +67,15 @@ struct message sentence_observed(const struct verdicts *v, const struct expect_r
 				 bool has_causes)
 {
 	const struct cause *c = summary_cause_of(&v->summary, j);
-	struct message m = message_copy(&j->observed);
+	struct message m = j->observed;
 
 	/* With few records the error bar is wide, but 80 % is not close to 99 %. */
 	if (j->close && (j->is_upper_limit || j->value >= 0.9 * j->limit))
 		m = MESSAGE(CLOSE_CALL, m);
 	if (c && (c->first != j ||
 		  (has_causes ? summary_states : sentence_states)(v, j->why.en)))
-		return MESSAGE(BUT_AS_TOLD, m, message_text(code_text(j->code)));
-	return j->why.en ? MESSAGE(BUT, m, message_copy(&j->why),
-				   message_text(code_text(j->code)))
-			 : m;
+		return MESSAGE(BUT_AS_TOLD, m, code_text(j->code));
+	return j->why.en ? MESSAGE(BUT, m, j->why, code_text(j->code)) : m;
 }
 
 struct message sentence_action(const struct findings *f, const struct action_finding *a)
@@ -161,7 +157,6 @@ static void table_add_action(struct table *t, const struct findings *f,
 	table_add_instant(t, f, a->done_ns, "-");
 	table_add_instant(t, f, a->undone_ns, "-");
 	table_add(t, "%s", *proof ? proof : "-");
-	message_release(&what);
 	free(proof);
 }
 
@@ -194,8 +189,6 @@ static void table_add_change(struct table *t, struct message from, struct messag
 
 	table_add(t, "%s%s%s", same ? "" : message_in(&from, lang), same ? "" : " -> ",
 		  message_in(&to, lang));
-	message_release(&from);
-	message_release(&to);
 }
 
 static const char *phase_end_label(const struct phase_finding *p, enum lang lang)
@@ -379,7 +372,7 @@ struct message sentence_with_user_wait(const struct findings *f, struct span s,
 
 struct message sentence_lost_record(const struct findings *f, const struct lost_record *r)
 {
-	struct message m = MESSAGE(LOST_RECORD, message_number(r->seq),
+	struct message m = MESSAGE(LOST_RECORD, r->seq,
 				   message_textf("%d", r->partition));
 
 	/* Not recorded for a workload without a schedule. */
@@ -408,8 +401,7 @@ struct message sentence_errors(const struct error_share errors[WINDOW_ERRORS],
 					     kafka_error_name(errors[i].code),
 					     errors[i].count));
 	if (others)
-		message_append(&all, ", ",
-			       MESSAGE(PAGE_OTHER_ERRORS, message_number(others)));
+		message_append(&all, ", ", MESSAGE(PAGE_OTHER_ERRORS, others));
 	return all;
 }
 
@@ -439,14 +431,12 @@ void verdict_append_line(const struct expect_result *j, struct strbuf *out)
 			    code_text(j->code));
 }
 
-/* Takes them. */
 static void verdict_end_with_errors(const struct verdict_evidence *p,
 				    struct message errors)
 {
 	if (errors.en)
 		strbuf_addf(p->out, "; errors: %s", errors.en);
 	strbuf_addch(p->out, '\n');
-	message_release(&errors);
 }
 
 /* ---- windows ---- */
@@ -543,15 +533,12 @@ static void verdict_print_lost(const struct verdict_evidence *p, const struct su
 			       why = sentence_loss_cause(f, l);
 
 		strbuf_addf(p->out, "loss: %s; %s\n", what.en, why.en);
-		message_release(&what);
-		message_release(&why);
 	}
 	for (size_t i = 0; i < n; i++) {
 		struct message m = sentence_lost_record(f, &s->ledger->first_lost[i]);
 
 		strbuf_addf(p->out, "lost: %s, %s\n",
 			    p->plan->workloads[s->workload].name, m.en);
-		message_release(&m);
 	}
 	if (s->tally.lost > n)
 		strbuf_addf(p->out, "... and %" PRIu64 " more lost\n", s->tally.lost - n);
@@ -580,7 +567,6 @@ static void verdict_print_next_steps(const struct verdict_evidence *p,
 		struct message m = next_step_labelled(&steps.at[i]);
 
 		strbuf_addf(p->out, "%s\n", m.en);
-		message_release(&m);
 	}
 	next_steps_release(&steps);
 }

@@ -1,7 +1,7 @@
 /*
  * sentences.h - results that several reports state in the same words, in English and Russian.
  *
- * Pure. Owner: the caller releases the message. Threads: any. Fails: never.
+ * Pure. Threads: any. Fails: never.
  */
 #ifndef REPORT_SECTIONS_SENTENCES_H
 #define REPORT_SECTIONS_SENTENCES_H
@@ -34,7 +34,7 @@ struct sentences {
 	size_t len;
 };
 
-/* Takes the message; none: nothing is added. */
+/* None: nothing is added. */
 void sentences_add(struct sentences *all, unsigned flags, struct message text);
 struct sentences sentences_of(struct message text);
 void sentences_release(struct sentences *all);
@@ -118,7 +118,7 @@ double hist_percentile_ms(const struct hist *h, unsigned permyriad);
 
 bool actions_share_error(const struct action_finding *a, const struct action_finding *b);
 
-/* Takes the length of `s`, and adds how much of it was the waiting of --step. */
+/* To the length of `s` it adds how much of it was the waiting of --step. */
 struct message sentence_with_user_wait(const struct findings *f, struct span s,
 				       struct message length);
 

@@ -122,7 +122,6 @@ void section_availability(const struct report *r)
 				       phrase_template(MSG_PAGE_NOT_MEASURED, r->lang));
 			report_add(r, story_clients(r->f, i), STYLE_BAD);
 		}
-		message_release(&title);
 	}
 }
 
@@ -160,7 +159,7 @@ static struct sentences story_stored(const struct findings *f)
 	if (f->read_back_ns > 0 && f->read_back > 0)
 		sentences_add(
 			&all, 0,
-			MESSAGE(PAGE_READ_BACK_RATE, message_number(f->read_back),
+			MESSAGE(PAGE_READ_BACK_RATE, f->read_back,
 				message_duration(f->read_back_ns),
 				message_textf("%.0f", (double)f->read_back /
 							      ns_to_s(f->read_back_ns))));
@@ -168,7 +167,7 @@ static struct sentences story_stored(const struct findings *f)
 	if (f->replicas.len > 0 && f->replicas.same == f->replicas.len &&
 	    plan->n_topics == 1)
 		sentences_add(&all, 0,
-			      MESSAGE(A_ON_ALL, message_text(plan->topics[0].name),
+			      MESSAGE(A_ON_ALL, plan->topics[0].name,
 				      message_textf("%d", plan->topics[0].replication)));
 	return all;
 }
@@ -180,8 +179,8 @@ static struct message sentence_joined_batches(const struct findings *f, size_t w
 	const struct workload_plan *w = &h->plan.workloads[workload];
 	int64_t bytes = workload_joined_batch_bytes(&h->plan, &h->topology, w);
 
-	return bytes ? MESSAGE(LOAD_TEST_JOINED, message_number((uint64_t)bytes),
-			       message_text(params_text(&w->config, "batch.size", "")))
+	return bytes ? MESSAGE(LOAD_TEST_JOINED, bytes,
+			       params_text(&w->config, "batch.size", ""))
 		     : MESSAGE_NONE;
 }
 
@@ -194,7 +193,7 @@ static void throughput_add_rates(const struct report *r)
 
 		if (!line.en)
 			continue;
-		line = MESSAGE(STORY_WHY, message_text(plan->workloads[i].name), line);
+		line = MESSAGE(STORY_WHY, plan->workloads[i].name, line);
 		message_append(&line, "; ", sentence_load_latency(r->f, i));
 		joined = sentence_joined_batches(r->f, i);
 		if (joined.en)
@@ -224,7 +223,6 @@ void section_throughput(const struct report *r)
 		title = sentence_workload(r->f, i);
 		(void)tree_add(r->tree, BLOCK_PARAGRAPH, BOLD_TEXT("%s"),
 			       message_in(&title, r->lang));
-		message_release(&title);
 		tree_open(r->tree);
 		if (b->from_ns != NEVER)
 			throughput_add_tool_line(r, &plan->workloads[i], b);

@@ -177,7 +177,6 @@ static void snapshot_tell_title(const struct report *r, struct cluster_snapshot 
 	(void)tree_add(r->tree, BLOCK_FOLD, BOLD_TEXT("%s") " %s",
 		       message_in(&when, r->lang), strbuf_text(&title));
 	strbuf_release(&title);
-	message_release(&when);
 }
 
 static void snapshot_tell(const struct report *r, const struct description *d,

@@ -37,12 +37,12 @@ struct story_line *story_add(struct story *s, int64_t at_ns, struct message what
 
 struct message story_nodes(const struct findings *f, const struct ids *nodes)
 {
-	struct message all = {NULL, NULL, MSG_COUNT};
+	struct message all = MESSAGE_NONE;
 
 	for (size_t i = 0; i < nodes->len && i < NAMES_SHOWN; i++)
 		message_append(&all, ", ", sentence_node(f, nodes->id[i]));
 	if (nodes->len > NAMES_SHOWN)
-		return MESSAGE(STORY_MORE, all, message_number(nodes->len - NAMES_SHOWN));
+		return MESSAGE(STORY_MORE, all, nodes->len - NAMES_SHOWN);
 	return all.en ? all : message_text("");
 }
 
@@ -164,8 +164,7 @@ static struct message story_parts(const struct findings *f, const struct outage_
 
 	return operation_targets(sum->longest->operation) == TARGETS_PARTITIONS &&
 			       sum->targets.len < n_all
-		       ? MESSAGE(STORY_PARTS, message_number(sum->targets.len),
-				 message_number(n_all))
+		       ? MESSAGE(STORY_PARTS, sum->targets.len, n_all)
 		       : message_text("");
 }
 
@@ -180,8 +179,6 @@ static bool story_shares_agree(const struct findings *f, const struct outage_sum
 		     window_lasts_to_the_end(f, a->longest) ==
 			     window_lasts_to_the_end(f, b->longest);
 
-	message_release(&x);
-	message_release(&y);
 	if (agree && window_is_silent_broker(f, a->longest))
 		return ids_same(&a->targets, &b->targets);
 	return agree;
@@ -205,9 +202,7 @@ static struct message story_names(const struct findings *f, struct story_affecte
 						     .workloads[x->sum.longest->workload]
 						     .name));
 	}
-	return n > NAMES_SHOWN
-		       ? MESSAGE(STORY_MORE, names, message_number(n - NAMES_SHOWN))
-		       : names;
+	return n > NAMES_SHOWN ? MESSAGE(STORY_MORE, names, n - NAMES_SHOWN) : names;
 }
 
 /* Is the time in which no broker answered an outage with a line of its own? */
@@ -296,7 +291,7 @@ static void story_add_outage(struct story *s, const struct findings *f,
 		else
 			n_others += !x->is_told;
 	if (n_others)
-		what = MESSAGE(STORY_OTHER_WORKLOADS, what, message_number(n_others));
+		what = MESSAGE(STORY_OTHER_WORKLOADS, what, n_others);
 	story_add(s, story_outage_begin_ns(f, w), what)->why = sentence_outage_causes(
 		f, g, w);
 	for (size_t i = 0; i < who->len; i++)
@@ -450,12 +445,9 @@ static void story_add_controllers(struct story *s, const struct findings *f)
 
 		(void)story_add(
 			s, c->from_ns,
-			message_make(c->said_so ? MSG_STORY_STALE
-						: MSG_STORY_STALE_SILENT,
-				     (struct message[]){
-					     sentence_node(f, c->node),
-					     message_duration(c->to_ns - c->from_ns),
-					     MESSAGE_NONE}));
+			MESSAGE_OF(c->said_so ? MSG_STORY_STALE : MSG_STORY_STALE_SILENT,
+				   sentence_node(f, c->node),
+				   message_duration(c->to_ns - c->from_ns)));
 	}
 }
 
@@ -491,8 +483,7 @@ static struct message story_in_sync(const struct findings *f)
 		     p++)
 			if (topic->partitions[p].isr.len <
 			    topic->partitions[p].replicas.len)
-				return MESSAGE(STORY_TOPICS_IN_SYNC,
-					       message_text(topic->name));
+				return MESSAGE(STORY_TOPICS_IN_SYNC, topic->name);
 	}
 	return MESSAGE_PLAIN(STORY_IN_SYNC);
 }
@@ -531,8 +522,6 @@ void story_make_within(struct story *s, const struct findings *f, size_t most_ou
 void story_release(struct story *s)
 {
 	for (size_t i = 0; i < s->len; i++) {
-		message_release(&s->lines[i].what);
-		message_release(&s->lines[i].why);
 	}
 	free(s->lines);
 	*s = (struct story){0};

@@ -40,7 +40,7 @@ void story_release(struct story *s);
 struct message sentence_action_done(const struct findings *f,
 				    const struct action_finding *a);
 
-/* "action 'kill' on kafka1 failed: ..."; takes `why`. */
+/* "action 'kill' on kafka1 failed: ...". */
 struct message sentence_action_failure(const struct findings *f,
 				       const struct action_finding *a,
 				       struct message why);

@@ -53,12 +53,11 @@ static struct message story_action_sentence(const struct findings *f,
 	struct action_words en = {a->kind, planned, nodes.en, others.en, NULL};
 	struct action_words ru = {a->kind, planned, nodes.ru, others.ru,
 				  units_in_russian};
-	struct message did = {action_sentence(&en), NULL, MSG_COUNT};
+	struct message did = MESSAGE_NONE;
 
+	did.en = message_pool_keep(action_sentence(&en));
 	if (did.en)
-		did.ru = action_sentence(&ru);
-	message_release(&nodes);
-	message_release(&others);
+		did.ru = message_pool_keep(action_sentence(&ru));
 	return did;
 }
 
@@ -128,17 +127,15 @@ static struct message story_duties(const struct findings *f,
 {
 	const struct controller_span *active = controller_span_at(
 		f, a->requested_ns - (a->requested_ns > f->begin_ns));
-	struct message duties = {NULL, NULL, MSG_COUNT}, names = duties;
+	struct message duties = MESSAGE_NONE, names = duties;
 	size_t led = story_led_partitions(f, &a->nodes, a->requested_ns, &names);
 
 	if (active && active->node >= 0 && ids_has(&a->nodes, active->node))
 		duties = MESSAGE_PLAIN(WAS_CONTROLLER);
 	if (led > NAMES_SHOWN)
-		message_append(&duties, ", ",
-			       MESSAGE(LED_PARTITIONS, message_number(led)));
+		message_append(&duties, ", ", MESSAGE(LED_PARTITIONS, led));
 	else if (led)
-		message_append(&duties, ", ", MESSAGE(LED_NAMED, message_copy(&names)));
-	message_release(&names);
+		message_append(&duties, ", ", MESSAGE(LED_NAMED, names));
 	return duties;
 }
 
@@ -190,9 +187,8 @@ static struct message story_add_users_coordinated(const struct findings *f,
 		if (s.client->seen &&
 		    story_hits_coordinator(f, a, TRANSACTIONS_TOPIC,
 					   s.client->seen->transactional_id)) {
-			message_append(
-				&names, ", ",
-				MESSAGE(TRANSACTIONS_OF, message_copy(&s.client->name)));
+			message_append(&names, ", ",
+				       MESSAGE(TRANSACTIONS_OF, s.client->name));
 			n++;
 		}
 	return names;
@@ -214,10 +210,9 @@ static struct message story_coordinated(const struct findings *f,
 
 		if (story_hits_coordinator(f, a, id ? TRANSACTIONS_TOPIC : OFFSETS_TOPIC,
 					   id ? id : w->group)) {
-			message_append(
-				&names, ", ",
-				id ? MESSAGE(TRANSACTIONS_OF, message_text(w->name))
-				   : message_text(w->group));
+			message_append(&names, ", ",
+				       id ? MESSAGE(TRANSACTIONS_OF, w->name)
+					  : message_text(w->group));
 			n++;
 		}
 		free(id);
@@ -247,7 +242,7 @@ static struct message story_roles(const struct findings *f,
 	if (duties.en)
 		message_append(&roles, ", ", duties);
 	if (rack)
-		all = MESSAGE(WAS_IN_RACK, message_text(rack));
+		all = MESSAGE(WAS_IN_RACK, rack);
 	if (roles.en)
 		message_append(&all, "; ",
 			       a->nodes.len > 1 ? MESSAGE(AMONG_THEM, roles) : roles);
@@ -300,8 +295,8 @@ struct message sentence_action_failure(const struct findings *f,
 				       : NULL;
 
 	if (!workload && !a->nodes.len)
-		return MESSAGE(DID_FAILED, message_text(a->kind), why);
-	return MESSAGE(DID_FAILED_ON, message_text(a->kind),
+		return MESSAGE(DID_FAILED, a->kind, why);
+	return MESSAGE(DID_FAILED_ON, a->kind,
 		       workload ? message_text(workload) : story_nodes(f, &a->nodes),
 		       why);
 }
@@ -338,8 +333,7 @@ static struct message story_client_proof(const char *proof)
 		}
 	}
 	m = message_recorded(strbuf_text(&russian));
-	free(m.en);
-	m.en = xstrdup(proof);
+	m = message_pair(proof, m.ru);
 	strbuf_release(&russian);
 	return m;
 }
@@ -427,6 +421,5 @@ void story_add_actions(struct story *s, const struct findings *f)
 		}
 	story_add_kills(s, f);
 	if (n_others)
-		(void)story_add(s, others_ns,
-				MESSAGE(MORE_ACTIONS, message_number(n_others)));
+		(void)story_add(s, others_ns, MESSAGE(MORE_ACTIONS, n_others));
 }

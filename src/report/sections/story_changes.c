@@ -29,7 +29,7 @@ static struct message reassignment_obstacle(const struct findings *f,
 		    (!last || s->to_ns > last->to_ns))
 			last = s;
 	}
-	return last ? MESSAGE(WAITED_FOR_NODE, message_text(nodes[last->node].name),
+	return last ? MESSAGE(WAITED_FOR_NODE, nodes[last->node].name,
 			      message_at(last->to_ns - f->begin_ns))
 		    : MESSAGE_NONE;
 }
@@ -46,11 +46,10 @@ static struct message sentence_reassignment(const struct findings *f,
 	else if (c->end_ns == c->at_ns)
 		m = MESSAGE(REASSIGNED, m);
 	else
-		m = message_make(
-			is_cancelled ? MSG_REASSIGNMENT_CANCELLED : MSG_REASSIGNED_AFTER,
-			(struct message[]){m, message_duration(c->end_ns - c->at_ns),
-					   message_at(c->at_ns - f->begin_ns),
-					   MESSAGE_NONE});
+		m = MESSAGE_OF(is_cancelled ? MSG_REASSIGNMENT_CANCELLED
+					    : MSG_REASSIGNED_AFTER,
+			       m, message_duration(c->end_ns - c->at_ns),
+			       message_at(c->at_ns - f->begin_ns));
 	if (c->added.len && !is_cancelled)
 		message_append(&m, "; ",
 			       MESSAGE(REPLICA_ADDED, story_nodes(f, &c->added)));
@@ -115,16 +114,15 @@ static struct message sentence_change(const struct findings *f,
 	switch (c->kind) {
 	case CHANGE_VOTERS:
 		return MESSAGE(
-			VOTERS_NOW, message_number(after),
+			VOTERS_NOW, after,
 			story_nodes(f,
 				    &changes_voters_at(&f->changes, c->at_ns)->voters));
 	case CHANGE_VOTER_LOST: return MESSAGE(VOTER_LOST, story_nodes(f, &c->removed));
 	case CHANGE_TOPIC_CREATED:
-		return MESSAGE(TOPIC_CREATED, change_name(f, c), message_number(after));
+		return MESSAGE(TOPIC_CREATED, change_name(f, c), after);
 	case CHANGE_TOPIC_DELETED: return MESSAGE(TOPIC_DELETED, change_name(f, c));
 	case CHANGE_PARTITIONS:
-		return MESSAGE(PARTITIONS_NOW, change_name(f, c), message_number(after),
-			       message_number((uint64_t)c->before));
+		return MESSAGE(PARTITIONS_NOW, change_name(f, c), after, c->before);
 	case CHANGE_REASSIGNMENT: return sentence_reassignment(f, c);
 	case CHANGE_TRANSACTION_TIMEOUT:
 		return MESSAGE(TRANSACTION_TIMED_OUT, change_name(f, c));
@@ -133,8 +131,7 @@ static struct message sentence_change(const struct findings *f,
 	case CHANGE_LOG_START:
 	case CHANGE_MEMBER_LEFT: break;
 	}
-	return message_make(change_phrase_by_cause(c),
-			    (struct message[]){change_name(f, c), MESSAGE_NONE});
+	return MESSAGE_OF(change_phrase_by_cause(c), change_name(f, c));
 }
 
 /* ---- which are told ---- */
@@ -198,7 +195,7 @@ static void story_add_changes_of(struct story *s, const struct findings *f,
 		}
 	if (last && n > STORY_CHANGES_SHOWN)
 		last->what = MESSAGE(AND_MORE_LIKE_IT, last->what,
-				     message_number(n - STORY_CHANGES_SHOWN));
+				     n - STORY_CHANGES_SHOWN);
 }
 
 /* ---- a replica that flaps ---- */
@@ -247,8 +244,7 @@ static void story_add_flapping(struct story *s, const struct findings *f)
 				MESSAGE(ISR_FLAPPED, sentence_node(f, most.node),
 					message_textf("%s/%d", most.first->name,
 						      most.first->partition),
-					message_number(most.left),
-					message_number(most.joined)));
+					most.left, most.joined));
 }
 
 void story_add_changes(struct story *s, const struct findings *f)

@@ -69,11 +69,9 @@ static void story_add_election(struct story *s, const struct findings *f,
 			story_election_add(&e, f, is_kind, t, p);
 	if (e.n_partitions > NAMES_SHOWN)
 		e.partitions = MESSAGE(STORY_MORE, e.partitions,
-				       message_number(e.n_partitions - NAMES_SHOWN));
-	(void)story_add(
-		s, at_ns,
-		message_make(sentence, (struct message[]){story_nodes(f, &e.leaders),
-							  e.partitions, MESSAGE_NONE}));
+				       e.n_partitions - NAMES_SHOWN);
+	(void)story_add(s, at_ns,
+			MESSAGE_OF(sentence, story_nodes(f, &e.leaders), e.partitions));
 	ids_release(&e.leaders);
 }
 

@@ -19,15 +19,15 @@ static void story_add_absence(struct story *s, const struct findings *f,
 	bool has_ended = x->to_ns < f->end_ns;
 
 	if (x->state == NODE_UNKNOWN)
-		(void)story_add(s, x->to_ns, MESSAGE(NODE_JOINED, message_text(name)));
+		(void)story_add(s, x->to_ns, MESSAGE(NODE_JOINED, name));
 	else if (!x->by)
 		(void)story_add(s, x->from_ns,
 				has_ended
-					? MESSAGE(NODE_WAS_AWAY, message_text(name),
+					? MESSAGE(NODE_WAS_AWAY, name,
 						  message_duration(x->to_ns - x->from_ns))
-					: MESSAGE(NODE_STAYED_AWAY, message_text(name)));
+					: MESSAGE(NODE_STAYED_AWAY, name));
 	else if (has_ended)
-		(void)story_add(s, x->to_ns, MESSAGE(NODE_RETURNED, message_text(name)));
+		(void)story_add(s, x->to_ns, MESSAGE(NODE_RETURNED, name));
 }
 
 void story_add_external_nodes(struct story *s, const struct findings *f)
@@ -40,9 +40,7 @@ void story_add_external_nodes(struct story *s, const struct findings *f)
 		if (absence_is_told(f, &f->node_spans[i]) && n++ < ABSENCES_SHOWN)
 			story_add_absence(s, f, &f->node_spans[i]);
 	if (n > ABSENCES_SHOWN)
-		(void)story_add(
-			s, f->end_ns,
-			MESSAGE(MORE_ABSENCES, message_number(n - ABSENCES_SHOWN)));
+		(void)story_add(s, f->end_ns, MESSAGE(MORE_ABSENCES, n - ABSENCES_SHOWN));
 	if (!n)
 		(void)story_add(s, f->end_ns, MESSAGE_PLAIN(NO_BROKER_AWAY));
 }

@@ -9,7 +9,7 @@
 #include "report/sections/sentences.h"
 #include "report/sections/story.h"
 
-/* Takes `what`. In order of time; lines of one instant stay as they were added: what was done comes
+/* In order of time; lines of one instant stay as they were added: what was done comes
  * first. The result is valid until the next call. */
 struct story_line *story_add(struct story *s, int64_t at_ns, struct message what);
 

@@ -56,9 +56,9 @@ void story_add_losses(struct story *s, const struct findings *f)
 		}
 	}
 	if (others)
-		(void)story_add(s, others_ns,
-				MESSAGE(STORY_OTHER_LOSSES, message_number(others),
-					MESSAGE_PLAIN(OWNER_KCHAOS)));
+		(void)story_add(
+			s, others_ns,
+			MESSAGE(STORY_OTHER_LOSSES, others, MESSAGE_PLAIN(OWNER_KCHAOS)));
 }
 
 void story_add_duplicates(struct story *s, const struct findings *f)
@@ -73,7 +73,7 @@ void story_add_duplicates(struct story *s, const struct findings *f)
 			continue;
 		story_add(s, r->first_unanswered_ns,
 			  MESSAGE(STORY_DUPLICATES, subject_name(f, &of),
-				  message_number(r->duplicated_unanswered)))
+				  r->duplicated_unanswered))
 			->why = MESSAGE_PLAIN(STORY_SENT_AGAIN);
 		n++;
 	}
@@ -113,8 +113,7 @@ void story_add_log_anomalies(struct story *s, const struct findings *f)
 		if (of.tally.vanished)
 			story_add(s,
 				  story_first_damage_ns(f, ANOMALY_VANISHED, of.workload),
-				  MESSAGE(STORY_VANISHED,
-					  message_number(of.tally.vanished),
+				  MESSAGE(STORY_VANISHED, of.tally.vanished,
 					  subject_name(f, &of)));
 		if (of.tally.overwritten > of.tally.lost)
 			story_add(s,
@@ -122,7 +121,7 @@ void story_add_log_anomalies(struct story *s, const struct findings *f)
 							of.workload),
 				  MESSAGE(APP_CLIENT, subject_name(f, &of),
 					  MESSAGE(INCONSISTENT_OFFSETS,
-						  message_number(of.tally.overwritten))));
+						  of.tally.overwritten)));
 	}
 	for (size_t i = 0; i < f->run->header.plan.n_workloads; i++)
 		if (f->workloads[i].nonmonotonic_polls)
@@ -130,9 +129,7 @@ void story_add_log_anomalies(struct story *s, const struct findings *f)
 				  story_first_damage_ns(f, ANOMALY_NONMONOTONIC_POLL, i),
 				  MESSAGE(APP_CLIENT, story_workload(f, i),
 					  MESSAGE(NONMONOTONIC_POLLS,
-						  message_number(
-							  f->workloads[i]
-								  .nonmonotonic_polls))));
+						  f->workloads[i].nonmonotonic_polls)));
 }
 
 /* ---- fatal errors ---- */
@@ -172,7 +169,7 @@ static bool story_add_fatal_error(struct story *s, const struct findings *f,
 	if (!first)
 		return false;
 	id = fact_id(&first->fact);
-	what = MESSAGE(STORY_FATAL, message_text(w->name), message_number(n));
+	what = MESSAGE(STORY_FATAL, w->name, n);
 	why = story_fatal_cause(f, w, fact_value(&first->fact, "error"), first->at_ns);
 	if (id == FACT_FATAL_REPLACED || id == FACT_FATAL_SAME_ID)
 		what = MESSAGE(STORY_REPLACED, what);
@@ -260,8 +257,7 @@ static bool story_add_perf(struct story *s, const struct findings *f, size_t wor
 	if (perf->from_ns == NEVER || !f->workloads[workload].measurable)
 		return false;
 	(void)story_add(s, perf->from_ns,
-			MESSAGE(STORY_PERF, story_workload(f, workload),
-				message_number(perf->acked),
+			MESSAGE(STORY_PERF, story_workload(f, workload), perf->acked,
 				message_duration(perf->to_ns - perf->from_ns),
 				message_textf("%.0f", perf->per_s)));
 	if (stall.to_ns - stall.from_ns >= STALL_SHOWN_NS)

@@ -48,14 +48,11 @@ struct message story_loss_remark(const struct findings *f, const struct verdicts
 	if (!s->tally.lost || !l.all_hold)
 		return MESSAGE_NONE;
 	if (l.is_meant)
-		return MESSAGE(REMARK_LOSS_MEANT, message_number(s->tally.lost),
-			       message_text(w->name));
+		return MESSAGE(REMARK_LOSS_MEANT, s->tally.lost, w->name);
 	if (l.at_most < 0)
-		return MESSAGE(REMARK_LOST, message_number(s->tally.lost),
-			       message_text(w->name));
-	return MESSAGE(REMARK_LOSS_ALLOWED, message_number(s->tally.lost),
-		       message_text(w->name), message_text(acks_name(w->acks)),
-		       message_number((uint64_t)l.at_most));
+		return MESSAGE(REMARK_LOST, s->tally.lost, w->name);
+	return MESSAGE(REMARK_LOSS_ALLOWED, s->tally.lost, w->name, acks_name(w->acks),
+		       l.at_most);
 }
 
 /* Every node was killed by one action. */
@@ -79,11 +76,9 @@ static bool has_killed_all(const struct findings *f)
 static struct message remark_redelivered(const char *workload,
 					 const struct scheduled_load *load)
 {
-	struct message again = MESSAGE(REMARK_REDELIVERED, message_text(workload),
-				       message_number(load->redelivered));
+	struct message again = MESSAGE(REMARK_REDELIVERED, workload, load->redelivered);
 
-	return load->rebalances ? MESSAGE(REMARK_REBALANCED, again,
-					  message_number(load->rebalances))
+	return load->rebalances ? MESSAGE(REMARK_REBALANCED, again, load->rebalances)
 				: again;
 }
 
@@ -108,8 +103,7 @@ static struct message remark_duplicates(const struct findings *f, const struct s
 	if (s->tally.duplicated < REDELIVERED_SHOWN || s->ledger->duplicated_unanswered ||
 	    f->run->header.plan.workloads[s->workload].idempotent)
 		return MESSAGE_NONE;
-	return MESSAGE(REMARK_DUPLICATES, subject_name(f, s),
-		       message_number(s->tally.duplicated));
+	return MESSAGE(REMARK_DUPLICATES, subject_name(f, s), s->tally.duplicated);
 }
 
 struct sentences story_remarks(const struct findings *f, const struct verdicts *v)

@@ -20,9 +20,8 @@ static void story_add_throttling(struct story *s, const struct findings *f,
 			ids_add_once(&nodes, x->node);
 	if (times.len && ns >= SIGNAL_BAR_NS)
 		(void)story_add(s, ns_max(times.at[0].from_ns, f->begin_ns),
-				MESSAGE(THROTTLED_IN_ALL, message_text(w->name),
-					story_nodes(f, &nodes), message_duration(ns),
-					message_text(workload_quota(w))));
+				MESSAGE(THROTTLED_IN_ALL, w->name, story_nodes(f, &nodes),
+					message_duration(ns), workload_quota(w)));
 	ids_release(&nodes);
 	free(times.at);
 }
@@ -40,12 +39,10 @@ static void story_add_full_queue(struct story *s, const struct findings *f,
 	for (size_t i = 0; i < w->n_windows; i++)
 		is_told |= w->windows[i].why.reason == REASON_QUEUE_FULL;
 	if (times.len && ns >= SIGNAL_BAR_NS && !is_told)
-		(void)story_add(
-			s, ns_max(times.at[0].from_ns, f->begin_ns),
-			MESSAGE(QUEUE_FULL_IN_ALL,
-				message_text(
-					f->run->header.plan.workloads[workload].name),
-				message_duration(ns)));
+		(void)story_add(s, ns_max(times.at[0].from_ns, f->begin_ns),
+				MESSAGE(QUEUE_FULL_IN_ALL,
+					f->run->header.plan.workloads[workload].name,
+					message_duration(ns)));
 	free(times.at);
 }
 
@@ -61,12 +58,9 @@ static void story_add_overdue_polls(struct story *s, const struct findings *f,
 			n++;
 		}
 	if (last)
-		(void)story_add(
-			s, last->from_ns,
-			MESSAGE(POLL_WAS_OVERDUE,
-				message_text(
-					f->run->header.plan.workloads[workload].name),
-				message_number(n)));
+		(void)story_add(s, last->from_ns,
+				MESSAGE(POLL_WAS_OVERDUE,
+					f->run->header.plan.workloads[workload].name, n));
 }
 
 /* An automatic commit that fails is repeated, so it is told only if it did harm, or the scenario asks. */
@@ -82,13 +76,10 @@ static void story_add_failed_commits(struct story *s, const struct findings *f,
 	if (!c.count || !(c.has_redelivered || workload_commits_by_hand(w) ||
 			  plan_expectation(plan, EXPECT_OF_COMMITS)))
 		return;
-	what = MESSAGE(COMMITS_FAILED, message_text(w->name),
-		       message_number(c.error.count),
-		       message_text(kafka_error_name(c.error.code)),
-		       error_meaning(w, c.error.code));
+	what = MESSAGE(COMMITS_FAILED, w->name, c.error.count,
+		       kafka_error_name(c.error.code), error_meaning(w, c.error.code));
 	if (c.count > c.error.count)
-		what = MESSAGE(COMMITS_FAILED_OTHERWISE, what,
-			       message_number(c.count - c.error.count));
+		what = MESSAGE(COMMITS_FAILED_OTHERWISE, what, c.count - c.error.count);
 	story_add(s, c.first_ns,
 		  c.has_redelivered ? MESSAGE(COMMITS_FAILED_SO_AGAIN, what) : what)
 		->is_detail = true;

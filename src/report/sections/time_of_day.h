@@ -1,7 +1,7 @@
 /*
  * time_of_day.h - times of a run in UTC, by the clock of the machine on which kchaos ran.
  *
- * Pure. Owner: the caller releases the message. Threads: any. Fails: never.
+ * Pure. Threads: any. Fails: never.
  */
 #ifndef REPORT_SECTIONS_TIME_OF_DAY_H
 #define REPORT_SECTIONS_TIME_OF_DAY_H

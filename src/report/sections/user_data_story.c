@@ -61,7 +61,7 @@ static void story_add_entry(struct sentences *all, enum entry_weight weight,
 static void story_list_entries(struct sentences *all, const struct findings *f,
 			       enum entry_kind kind, size_t most)
 {
-	struct message settings = MESSAGE_NONE;
+	struct message_list settings = {0};
 	size_t n = 0, len = entry_sum_of(f, kind).len;
 
 	for (size_t i = 0; i < f->user_data->len && n < most; i++) {
@@ -71,14 +71,15 @@ static void story_list_entries(struct sentences *all, const struct findings *f,
 			continue;
 		m = entry_sentence(&f->user_data->entries[i]);
 		if (++n == most && len > most)
-			m = MESSAGE(DATA_MORE, m, message_number(len - most));
+			m = MESSAGE(DATA_MORE, m, len - most);
 		if (kind == ENTRY_SETTING)
-			message_append(&settings, "; ", m);
+			message_list_add(&settings, m);
 		else
 			story_add_entry(all, entry_weight_in(f, kind), m);
 	}
-	if (settings.en)
-		sentences_add(all, 0, MESSAGE(DATA_CHANGED, settings));
+	if (settings.len)
+		sentences_add(all, 0,
+			      MESSAGE(DATA_CHANGED, message_list_join(&settings, "; ")));
 }
 
 static void story_add_kind(struct sentences *all, const struct findings *f,
@@ -89,8 +90,6 @@ static void story_add_kind(struct sentences *all, const struct findings *f,
 
 	if (m.en && !summary_states(v, m.en))
 		story_add_entry(all, entry_weight_in(f, kind), m);
-	else
-		message_release(&m);
 }
 
 struct sentences story_user_data(const struct findings *f, const struct verdicts *v,

@@ -72,17 +72,14 @@ struct message sentence_watch(const struct findings *f, const struct subject *s)
 	if (w->drained == WATCH_YES && w->records)
 		m = MESSAGE(WATCH_DRAINED, m);
 	if (w->drained == WATCH_NO || w->stopped_program)
-		m = MESSAGE(WATCH_BEHIND, m, message_number((uint64_t)w->end_lag));
+		m = MESSAGE(WATCH_BEHIND, m, w->end_lag);
 	if (w->stopped_program)
-		message_append(
-			&m, "; ",
-			MESSAGE(WATCH_STOPPED_EARLY, message_text(w->stopped_program)));
+		message_append(&m, "; ",
+			       MESSAGE(WATCH_STOPPED_EARLY, w->stopped_program));
 	if (w->overtaken)
-		m = message_make(
-			w->is_share_group ? MSG_WATCH_SHARE_OVERTAKEN
-					  : MSG_WATCH_OVERTAKEN,
-			(struct message[]){m, message_number((uint64_t)w->overtaken),
-					   MESSAGE_NONE});
+		m = MESSAGE_OF(w->is_share_group ? MSG_WATCH_SHARE_OVERTAKEN
+						 : MSG_WATCH_OVERTAKEN,
+			       m, w->overtaken);
 	for (size_t i = 0; i < w->unseen.len; i++)
 		unseen_ns += span_ns(w->unseen.at[i]);
 	if (unseen_ns)
@@ -94,10 +91,8 @@ struct message sentence_watch(const struct findings *f, const struct subject *s)
 static struct message topic_got_message(const struct watch_finding *w, int64_t records,
 					bool is_complete)
 {
-	struct message m = message_make(
-		is_complete ? MSG_TOPIC_GOT : MSG_TOPIC_GOT_LEAST,
-		(struct message[]){watch_name(w), message_number((uint64_t)records),
-				   MESSAGE_NONE});
+	struct message m = MESSAGE_OF(is_complete ? MSG_TOPIC_GOT : MSG_TOPIC_GOT_LEAST,
+				      watch_name(w), records);
 
 	return w->may_have_markers ? MESSAGE(TOPIC_WITH_MARKERS, m) : m;
 }
@@ -107,9 +102,7 @@ struct message sentence_topic_total(const struct subject *s)
 	const struct watch_finding *w = s->watch;
 	struct message m = topic_got_message(w, topic_growth(w), w->is_seen_at_end);
 
-	return w->records_before ? MESSAGE(TOPIC_HAD_BEFORE, m,
-					   message_number((uint64_t)w->records_before))
-				 : m;
+	return w->records_before ? MESSAGE(TOPIC_HAD_BEFORE, m, w->records_before) : m;
 }
 
 static bool watch_is_troubled(const struct subject *s)
@@ -144,8 +137,7 @@ static void story_add_watch_details(struct sentences *all, const struct findings
 	for (size_t i = 0; i < w->clients.len && i < MEMBERS_LISTED; i++)
 		message_append(&members, ", ", message_text(w->clients.items[i]));
 	if (w->clients.len > MEMBERS_LISTED)
-		members = MESSAGE(STORY_MORE, members,
-				  message_number(w->clients.len - MEMBERS_LISTED));
+		members = MESSAGE(STORY_MORE, members, w->clients.len - MEMBERS_LISTED);
 	if (members.en)
 		sentences_add(all, SENTENCE_DETAIL, MESSAGE(WATCH_MEMBERS, members));
 }
@@ -180,7 +172,7 @@ static struct message sentence_program(const struct findings *f,
 		m = MESSAGE(PROGRAM_FINISHED_EARLY, name,
 			    message_at(p->finished_ns - f->begin_ns));
 	else if (p->finished_ns != NEVER && program_starts(p) > 1)
-		m = MESSAGE(PROGRAM_RAN_OFTEN, name, message_number(program_starts(p)));
+		m = MESSAGE(PROGRAM_RAN_OFTEN, name, program_starts(p));
 	else if (p->finished_ns != NEVER)
 		m = MESSAGE(PROGRAM_FINISHED, name,
 			    message_at(p->finished_ns - f->begin_ns));
@@ -209,8 +201,6 @@ struct sentences story_watches(const struct findings *f, bool details)
 		if (f->programs[i].exits ||
 		    (f->end_ns > f->begin_ns && (details || m.id != MSG_PROGRAM_RAN)))
 			sentences_add(&all, f->programs[i].exits ? SENTENCE_BAD : 0, m);
-		else
-			message_release(&m);
 		story_add_output_errors(&all, f, &f->programs[i], details);
 	}
 	for (struct subject s = {0}; watch_next_shown(f, &s);) {
@@ -305,9 +295,8 @@ struct sentences story_watch_troubles(const struct findings *f)
 		if (watch_is_troubled(&s) && troubled++ < TROUBLES_LISTED)
 			sentences_add(&all, SENTENCE_BAD, sentence_watch(f, &s));
 	if (troubled > TROUBLES_LISTED)
-		sentences_add(
-			&all, SENTENCE_BAD,
-			MESSAGE(WATCH_MORE, message_number(troubled - TROUBLES_LISTED)));
+		sentences_add(&all, SENTENCE_BAD,
+			      MESSAGE(WATCH_MORE, troubled - TROUBLES_LISTED));
 	story_add_watch_limits(&all, f);
 	return all;
 }

@@ -18,8 +18,7 @@ static struct message partition_sum_brief(const struct findings *f,
 		int64_t ns = subject_outage_within(f, &s, span).ns;
 
 		if (client_outage_covers(ns, span_ns(span)))
-			return MESSAGE(PARTITIONS_OUT_DURING,
-				       message_number(sum->partitions),
+			return MESSAGE(PARTITIONS_OUT_DURING, sum->partitions,
 				       partition_state_text(state), subject_name(f, &s),
 				       message_of_names(&sum->topics));
 	}
@@ -90,7 +89,7 @@ static struct message partitions_refusing_count(const struct findings *f)
 		&f->partition_outages, PARTITION_REFUSING, PARTITION_OFFLINE);
 
 	text_list_release(&sum.topics);
-	return MESSAGE(PARTITIONS_IN_STATE, message_number(sum.partitions),
+	return MESSAGE(PARTITIONS_IN_STATE, sum.partitions,
 		       partition_state_text(PARTITION_REFUSING));
 }
 
@@ -109,7 +108,7 @@ static struct sentences story_partitions(const struct findings *f, bool is_brief
 	/* That the clients' outages were the cluster's is said once. */
 	if (all.len && all.at->text.id == MSG_PARTITIONS_OUT_DURING &&
 	    refusing.id == MSG_PARTITIONS_OUT_DURING) {
-		message_release(&refusing);
+		refusing = MESSAGE_NONE;
 		message_append(&all.at->text, "; ", partitions_refusing_count(f));
 	}
 	sentences_add(&all, SENTENCE_BAD, refusing);
@@ -128,7 +127,7 @@ struct message sentences_join(struct sentences items)
 	struct message all = MESSAGE_NONE;
 
 	for (size_t i = 0; i < items.len; i++)
-		message_append(&all, "; ", message_copy(&items.at[i].text));
+		message_append(&all, "; ", items.at[i].text);
 	sentences_release(&items);
 	return all;
 }
@@ -157,9 +156,8 @@ struct sentences story_whole_cluster(const struct findings *f)
 		const struct weakness *w = &d->weaknesses[i];
 
 		sentences_add(&all, SENTENCE_BAD,
-			      MESSAGE(WEAKNESS, message_copy(&w->effect),
-				      message_copy(&w->mistake)));
-		sentences_add(&all, SENTENCE_DETAIL, message_copy(&w->remedy));
+			      MESSAGE(WEAKNESS, w->effect, w->mistake));
+		sentences_add(&all, SENTENCE_DETAIL, w->remedy);
 	}
 	return all;
 }

@@ -18,9 +18,9 @@ struct message sentence_silence(struct message brokers, struct message length,
 {
 	struct message m = MESSAGE(STORY_SILENT, brokers, length);
 
-	return total_ns ? MESSAGE(STORY_NONE_ANSWERED, m, message_duration(total_ns),
-				  message_text(whom))
-			: MESSAGE(STORY_OTHERS_ANSWERED, m);
+	return total_ns
+		       ? MESSAGE(STORY_NONE_ANSWERED, m, message_duration(total_ns), whom)
+		       : MESSAGE(STORY_OTHERS_ANSWERED, m);
 }
 
 struct message sentence_lesser_setbacks(const struct findings *f,
@@ -62,7 +62,7 @@ struct message sentence_availability(const struct findings *f, size_t workload, 
 		d->due ? MESSAGE(STORY_SERVED,
 				 message_units("%s", format_share((char[32]){0}, 32,
 								  d->served, d->due, 2)),
-				 message_number(d->due))
+				 d->due)
 		       : MESSAGE_PLAIN(STORY_NOTHING_DUE));
 	if (s.outage.window) {
 		struct longest whole = setbacks_whole(f, &s, within);
@@ -96,7 +96,6 @@ struct message sentence_reason_shares(const struct window *w)
 	}
 	if (n > 1)
 		return MESSAGE(STORY_REASON_SHARES, all);
-	message_release(&all);
 	return MESSAGE_NONE;
 }
 
@@ -109,9 +108,8 @@ struct message sentence_targets(const struct findings *f, const struct outage_su
 		message_append(
 			&all, ", ",
 			findings_target(f, sum->longest->workload, sum->targets.id[i]));
-	return sum->targets.len > most
-		       ? MESSAGE(STORY_MORE, all, message_number(sum->targets.len - most))
-		       : all;
+	return sum->targets.len > most ? MESSAGE(STORY_MORE, all, sum->targets.len - most)
+				       : all;
 }
 
 /* ---- its clients ---- */
@@ -124,9 +122,8 @@ struct message sentence_workload(const struct findings *f, size_t workload)
 	struct message about = w->topic[0] ? message_text(w->topic) : MESSAGE_NONE;
 
 	if (workload_client_name(w))
-		message_append(
-			&about, ", ",
-			MESSAGE(WORKLOAD_CLIENT, message_text(workload_client_name(w))));
+		message_append(&about, ", ",
+			       MESSAGE(WORKLOAD_CLIENT, workload_client_name(w)));
 	for (size_t i = 0; i < w->bootstrap_nodes.len; i++) {
 		struct message node = sentence_node(f, w->bootstrap_nodes.id[i]);
 
@@ -145,8 +142,7 @@ struct message sentence_workload(const struct findings *f, size_t workload)
 		message_append(
 			&about, ", ",
 			!workload_has_due_times(w)
-				? MESSAGE(WORKLOAD_RECORDS,
-					  message_number((uint64_t)w->records),
+				? MESSAGE(WORKLOAD_RECORDS, w->records,
 					  message_units("%s", BYTES_TEXT(w->value_bytes)))
 				: MESSAGE(PER_SECOND,
 					  message_units("%g",
@@ -163,8 +159,7 @@ struct message sentence_workload(const struct findings *f, size_t workload)
 struct message sentence_stale_responses(const struct workload_plan *w,
 					const struct scheduled_load *d)
 {
-	struct message m = d->stale ? MESSAGE(STALE_ANSWERS, message_number(d->stale),
-					      message_text(w->name))
+	struct message m = d->stale ? MESSAGE(STALE_ANSWERS, d->stale, w->name)
 				    : MESSAGE_NONE;
 
 	if (d->stale && w->fresh)
@@ -188,10 +183,9 @@ static struct message sentence_group(const struct workload_plan *w,
 					      params_text(&w->config, keys[i], "")));
 	if (params_text(&w->config, "group.instance.id", NULL))
 		message_append(&settings, ", ", MESSAGE_PLAIN(GROUP_STATIC));
-	return MESSAGE(GROUP_COUNTS, message_text(w->group),
-		       message_textf("%d", w->members),
+	return MESSAGE(GROUP_COUNTS, w->group, message_textf("%d", w->members),
 		       settings.en ? MESSAGE(ABOUT, settings) : message_text(""),
-		       message_number(d->rebalances), message_number(d->redelivered));
+		       d->rebalances, d->redelivered);
 }
 
 static struct message loss_word(const struct client_loss *l)
@@ -213,13 +207,12 @@ static struct message sentence_client_loss(const struct findings *f,
 	message_append(
 		&m, ": ",
 		l->partitions.len
-			? MESSAGE(CLIENT_HAD, message_number(l->partitions.len),
-				  message_text(strbuf_text(&partitions)),
+			? MESSAGE(CLIENT_HAD, l->partitions.len, strbuf_text(&partitions),
 				  l->unread_ns == NEVER
 					  ? MESSAGE_PLAIN(NOT_READ_AGAIN)
 					  : MESSAGE(UNREAD_FOR,
 						    message_duration(l->unread_ns)),
-				  message_number(l->again))
+				  l->again)
 			: MESSAGE_PLAIN(CLIENT_HAD_NONE));
 	strbuf_release(&partitions);
 	return m;
@@ -272,13 +265,11 @@ struct sentences story_end_to_end(const struct findings *f, size_t workload)
 struct message sentence_latency(enum msg_id id, struct message first,
 				const struct hist *h)
 {
-	return message_make(
-		id, (struct message[]){first, message_duration(hist_percentile(h, 5000)),
-				       message_duration(hist_percentile(h, 9500)),
-				       message_duration(hist_percentile(h, 9900)),
-				       message_duration(hist_percentile(h, 9990)),
-				       message_duration(hist_percentile(h, 10000)),
-				       message_number(h->count), MESSAGE_NONE});
+	return MESSAGE_OF(id, first, message_duration(hist_percentile(h, 5000)),
+			  message_duration(hist_percentile(h, 9500)),
+			  message_duration(hist_percentile(h, 9900)),
+			  message_duration(hist_percentile(h, 9990)),
+			  message_duration(hist_percentile(h, 10000)), h->count);
 }
 
 struct message sentence_load_rate(const struct findings *f, size_t workload)
@@ -316,21 +307,18 @@ struct sentences story_throughput(const struct findings *f, size_t workload,
 	struct sentences all;
 
 	if (b->from_ns == NEVER)
-		return sentences_of(MESSAGE(BULK_NOT_BEGUN, message_text(w->name)));
+		return sentences_of(MESSAGE(BULK_NOT_BEGUN, w->name));
 	if (b->acked == 0)
-		return sentences_of(MESSAGE(BULK_NO_ACK, message_text(w->name),
-					    message_number(b->sent)));
+		return sentences_of(MESSAGE(BULK_NO_ACK, w->name, b->sent));
 	all = sentences_of(MESSAGE(
-		BULK_LINE, message_text(w->name), message_number(b->acked),
-		message_duration(b->to_ns - b->from_ns), message_textf("%.0f", b->per_s),
+		BULK_LINE, w->name, b->acked, message_duration(b->to_ns - b->from_ns),
+		message_textf("%.0f", b->per_s),
 		message_units("%.2f", workload_mib_per_s(w, b->per_s)),
 		message_textf("%.0f", b->peak_per_s),
 		message_units("%.2f", workload_mib_per_s(w, b->peak_per_s)),
 		message_at(b->peak_ns - f->begin_ns)));
 	if (b->rejected + b->unknown)
-		sentences_add(
-			&all, 0,
-			MESSAGE(BULK_FAILED, message_number(b->rejected + b->unknown)));
+		sentences_add(&all, 0, MESSAGE(BULK_FAILED, b->rejected + b->unknown));
 	if (with_latency && b->latency && b->latency->count)
 		sentences_add(
 			&all, 0,

@@ -1,8 +1,7 @@
 /*
  * workload_story.h - what a workload went through (availability.h), in sentences.
  *
- * Pure. Owner: the caller releases the message; it is none if there is nothing to say. Threads:
- * any. Fails: never.
+ * Pure. A message is none if there is nothing to say. Threads: any. Fails: never.
  */
 #ifndef REPORT_SECTIONS_WORKLOAD_STORY_H
 #define REPORT_SECTIONS_WORKLOAD_STORY_H
@@ -12,7 +11,7 @@
 
 struct message sentence_reason(enum reason r);
 
-/* "no answer from kafka3 for 43.53 s, while other brokers answered". Takes the messages.
+/* "no answer from kafka3 for 43.53 s, while other brokers answered".
  * `total_ns`: the part of that time in which none answered the workload `whom`. */
 struct message sentence_silence(struct message brokers, struct message length,
 				int64_t total_ns, const char *whom);

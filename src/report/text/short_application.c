@@ -5,7 +5,7 @@
 #include "report/sections/application_story.h"
 #include "report/sections/coverage_story.h"
 
-/* Takes the message; none: nothing is added. */
+/* None: nothing is added. */
 static void short_print_entry(const struct text *t, const char *label, struct message m)
 {
 	char *text = m.en ? styled_of_plain(m.en) : NULL;
@@ -13,7 +13,6 @@ static void short_print_entry(const struct text *t, const char *label, struct me
 	if (text)
 		(void)tree_add_entry(t->tree, label, ENTRY_COLUMN, text);
 	free(text);
-	message_release(&m);
 }
 
 void short_print_paths(const struct text *t)

@@ -10,7 +10,7 @@
 #include "report/sections/watch_story.h"
 #include "report/timeline/your_rows.h"
 
-/* Takes the text. Only phases and actions can be moments. An ISR that looks as before stays
+/* Only phases and actions can be moments. An ISR that looks as before stays
  * one bar. Returns the bar; NULL: it is outside. */
 static struct row_bar *row_add(struct timeline_row *r, const struct findings *f,
 			       struct span s, enum bar_look look, int32_t value,
@@ -20,14 +20,11 @@ static struct row_bar *row_add(struct timeline_row *r, const struct findings *f,
 
 	s.from_ns = s.from_ns > f->begin_ns ? s.from_ns : f->begin_ns;
 	s.to_ns = s.to_ns < f->end_ns ? s.to_ns : f->end_ns;
-	if (s.to_ns < s.from_ns || (s.to_ns == s.from_ns && r->kind > ROW_ACTIONS)) {
-		message_release(&text);
+	if (s.to_ns < s.from_ns || (s.to_ns == s.from_ns && r->kind > ROW_ACTIONS))
 		return NULL;
-	}
 	b = r->len ? &r->bars[r->len - 1] : NULL;
 	if (b && r->kind == ROW_ISR && b->look == look &&
 	    strcmp(b->text.en, text.en) == 0) {
-		message_release(&text);
 		b->to_ns = s.to_ns;
 		return b;
 	}
@@ -321,8 +318,7 @@ static void row_add_isr(struct timeline_row *r, const struct findings *f, struct
 	struct row_bar *b;
 
 	if (x->leaderless)
-		message_append(&text, ", ",
-			       MESSAGE(STATE_LEADERLESS, message_number(x->leaderless)));
+		message_append(&text, ", ", MESSAGE(STATE_LEADERLESS, x->leaderless));
 	if (x->stale || is_frozen)
 		message_append(&text, "",
 			       MESSAGE(ABOUT, message_make(x->stale ? MSG_STATE_STALE
@@ -398,9 +394,6 @@ struct timeline_row timeline_row_make(const struct findings *f, enum row_kind ki
 
 void timeline_row_release(struct timeline_row *r)
 {
-	for (size_t i = 0; i < r->len; i++)
-		message_release(&r->bars[i].text);
-	message_release(&r->what);
 	free(r->bars);
 	free(r->name);
 }

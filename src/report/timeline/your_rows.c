@@ -52,15 +52,14 @@ static void row_of_program(struct timeline_row *r, const struct findings *f,
 	free(errors.at);
 }
 
-/* Takes `detail`. */
 static void row_add_progress(struct timeline_row *r, const struct findings *f,
 			     const struct watch_finding *w, struct span s,
 			     struct legend_key key, struct message detail)
 {
 	if (w->is_group)
-		message_append(&detail, ", ",
-			       MESSAGE(WATCH_LAG_UP_TO,
-				       message_number((uint64_t)watch_lag_within(w, s))));
+		message_append(
+			&detail, ", ",
+			MESSAGE(WATCH_LAG_UP_TO, (uint64_t)watch_lag_within(w, s)));
 	row_add_state(r, f, s, key, key.look == LOOK_FINE ? ", " : " ", detail);
 }
 

@@ -144,12 +144,15 @@ static void report(const struct findings *f, unsigned way)
 
 void check_findings(const struct run *run, unsigned way)
 {
+	struct message_pool pool;
 	struct findings f;
 	struct err e = {0};
 
-	if (kit_said_why(findings_make(&f, run, &e), &e) < 0)
-		return;
-	check(&f);
-	report(&f, way);
-	findings_release(&f);
+	message_pool_begin(&pool);
+	if (kit_said_why(findings_make(&f, run, &e), &e) == 0) {
+		check(&f);
+		report(&f, way);
+		findings_release(&f);
+	}
+	message_pool_end(&pool);
 }

@@ -155,6 +155,5 @@ TEST(a_failed_recovery_names_who_stayed_away)
 	ck_assert_str_eq(
 		m.en,
 		"reader did not recover within 90 s after all faults were reverted");
-	message_release(&m);
 	loaded_run_close(&stuck);
 }

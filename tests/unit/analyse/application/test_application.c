@@ -525,7 +525,6 @@ LOOP_TEST(each_library_has_advice_for_each_problem, CLIENT_FAMILIES)
 		if (kind == PROBLEM_RETRIES)
 			ck_assert_int_eq(strstr(m.en, "if your library has it") != NULL,
 					 _i == FAMILY_UNKNOWN);
-		message_release(&m);
 	}
 }
 
@@ -539,7 +538,6 @@ LOOP_TEST(only_python_is_told_the_names_of_python, 2)
 	m = library_advice(&(struct application_client){.seen = clients},
 			   &(struct client_problem){.kind = PROBLEM_UNCHECKED_SEND});
 	ck_assert_int_eq(strstr(m.en, "on_delivery") != NULL, _i);
-	message_release(&m);
 }
 
 /* Ids go to the topic `orders`, which the group `worker` reads, and then to a database. */
@@ -740,7 +738,6 @@ LOOP_TEST(nestjs_is_told_only_calls_that_its_client_makes, 3)
 							.framework = FRAMEWORK_NESTJS},
 			   &(struct client_problem){.kind = PROBLEM_CRASH});
 	ck_assert_msg(strstr(m.en, words[_i]), "%s", m.en);
-	message_release(&m);
 }
 
 /* ---- accepted findings ---- */

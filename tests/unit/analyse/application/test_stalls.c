@@ -183,7 +183,6 @@ static void assert_told(const char *name, const char *text)
 	struct message m = sentence_watch(&f, &s);
 
 	ck_assert_str_eq(m.en, text);
-	message_release(&m);
 }
 
 SUITE(.setup = begin, .teardown = end);
@@ -310,7 +309,6 @@ TEST(a_topic_got_neither_its_first_records_nor_any_twice)
 	ck_assert_str_eq(
 		m.en,
 		"topic orders got at least 25 records (after 7 that it had when first seen)");
-	message_release(&m);
 }
 
 LOOP_TEST(a_group_is_idle_while_its_topic_stalls_unless_it_has_lag, 2)

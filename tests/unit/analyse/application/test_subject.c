@@ -53,7 +53,6 @@ static enum code total_doubt(void)
 {
 	struct doubt d = findings_total_doubt(&f, DAMAGE_LOST);
 
-	message_release(&d.text);
 	return d.code;
 }
 
@@ -116,7 +115,6 @@ LOOP_TEST(the_longest_outage_may_be_that_of_a_client_or_a_group, 2)
 	ck_assert_int_eq(findings_longest_outage(&f, &who).ns, AT(_i ? 40 : 20));
 	name = subject_name(&f, &who);
 	ck_assert_str_eq(name.en, _i ? "group orders" : "other");
-	message_release(&name);
 }
 
 LOOP_TEST(a_workload_a_client_and_a_group_have_their_outages_alike, 3)

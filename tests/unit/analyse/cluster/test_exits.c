@@ -98,7 +98,6 @@ static void first_exit_is(const char *sentence)
 	ck_assert_uint_gt(f.n_exits, 0);
 	m = sentence_exit(&f, f.exits, true);
 	ck_assert_str_eq(m.en, sentence);
-	message_release(&m);
 }
 
 SUITE(.setup = begin, .teardown = end);

@@ -68,7 +68,6 @@ static enum availability state_within(const struct findings *f, size_t workload,
 static void assert_contains(struct message m, const char *words)
 {
 	ck_assert_msg(strstr(m.en, words) != NULL, "no '%s' in '%s'", words, m.en);
-	message_release(&m);
 }
 
 SUITE(.setup = setup, .teardown = teardown);

@@ -401,7 +401,6 @@ TEST(each_artefact_has_its_russian)
 					      !strstr(m.ru, "can"),
 				      "%s", m.ru);
 			ck_assert_ptr_nonnull(strstr(m.ru, " (исправлено в 3); "));
-			message_release(&m);
 			free(list);
 		}
 	}

@@ -349,14 +349,12 @@ LOOP_TEST(recorded_sentences_are_translated, ARRAY_LEN(recorded))
 
 	ck_assert_str_eq(m.en, recorded[_i].english);
 	ck_assert_str_eq(m.ru, recorded[_i].russian);
-	message_release(&m);
 }
 
 static void check_message(struct message m, const char *english, const char *russian)
 {
 	ck_assert_str_eq(m.en, english);
 	ck_assert_str_eq(m.ru, russian);
-	message_release(&m);
 }
 
 TEST(messages_say_the_same_in_both_languages)
@@ -365,23 +363,20 @@ TEST(messages_say_the_same_in_both_languages)
 			      message_at(11020 * NS_PER_MS)),
 		      "the quorum had no leader from +8.00 s until +11.02 s",
 		      "у кворума не было лидера с +8,00 с до +11,02 с");
-	check_message(MESSAGE(CHANGES, message_number(1)),
-		      "1 change of the active controller",
+	check_message(MESSAGE(CHANGES, 1), "1 change of the active controller",
 		      "1 смена активного контроллера");
-	check_message(MESSAGE(CHANGES, message_number(0)),
-		      "0 changes of the active controller",
+	check_message(MESSAGE(CHANGES, 0), "0 changes of the active controller",
 		      "0 смен активного контроллера");
-	check_message(MESSAGE(DEAD_IN_ISR, message_text("*evil* 1.5 s"),
-			      message_text("a_b/0"),
+	check_message(MESSAGE(DEAD_IN_ISR, "*evil* 1.5 s", "a_b/0",
 			      MESSAGE(UNTIL, message_at(NS_PER_S))),
 		      "*evil* 1.5 s was in the ISR of a_b/0 until +1.00 s",
 		      "*evil* 1.5 s числился в ISR партиции a_b/0 до +1,00 с");
 	check_message(MESSAGE(EXPECT_SERVED, MESSAGE(AT_LEAST, message_units("%g", 99.5)),
-			      MESSAGE(ABOUT, message_text("produce"))),
+			      MESSAGE(ABOUT, "produce")),
 		      "at least 99.5% of scheduled records succeeded in time (produce)",
 		      "вовремя обслужено не менее 99,5 % запланированного (produce)");
-	check_message(MESSAGE(SENTENCE_ALL, message_number(21)),
-		      "all 21 expectations hold", "выполнены все ожидания (21)");
+	check_message(MESSAGE(SENTENCE_ALL, 21), "all 21 expectations hold",
+		      "выполнены все ожидания (21)");
 }
 
 static bool has_cyrillic(const char *words)

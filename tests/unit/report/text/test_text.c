@@ -53,8 +53,6 @@ TEST(the_predicted_outage_stands_beside_the_observed_one)
 	assert_shows("longest  predicted  any out");
 	assert_shows("3.80 s     8-11 s");
 	assert_shows("\n    outage, checkout: it was shorter\n");
-	message_release(&x.outage);
-	message_release(&x.difference);
 }
 
 TEST(a_cluster_that_others_started_is_named_first)

@@ -52,7 +52,6 @@ TEST(a_workload_has_one_line)
 			     "ни одной фиксации в течение 3,00 с, начиная с +12,00 с") !=
 			      NULL,
 		      "%s", line.ru);
-	message_release(&line);
 }
 
 TEST(a_torn_transaction_is_shown_with_what_is_left_of_it)

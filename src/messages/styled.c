@@ -1,4 +1,4 @@
-#include "report/render/styled.h"
+#include "messages/styled.h"
 
 #include "base/mem.h"
 
@@ -11,6 +11,11 @@ const char *style_mark(enum style s)
 						       "\373", "\374", "\375"};
 
 	return texts[s];
+}
+
+bool styled_has_marks(const char *text)
+{
+	return strpbrk(text, marks) != NULL;
 }
 
 char *styled_of_plain(const char *text)

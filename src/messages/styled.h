@@ -5,8 +5,8 @@
  * a text needs no escaping before it becomes a part of another one: BOLD_TEXT("%s") is a format for any name.
  * Pure. Owner: the caller frees what comes back. Threads: any. Fails: never.
  */
-#ifndef REPORT_RENDER_STYLED_H
-#define REPORT_RENDER_STYLED_H
+#ifndef MESSAGES_STYLED_H
+#define MESSAGES_STYLED_H
 
 #include "base/strbuf.h"
 
@@ -33,6 +33,7 @@ const char *style_mark(enum style s);
 
 /* Bytes that may be anything, such as a line of a log: those that look like marks become U+FFFD. */
 char *styled_of_plain(const char *text);
+bool styled_has_marks(const char *text);
 
 /* A sentence of the catalogue, which has **strong**, *emphasis* and `code`. */
 char *styled_of_markup(const char *text);
