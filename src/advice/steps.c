@@ -59,11 +59,11 @@ static struct message next_step_as_options(struct next_step *step)
 static struct message next_step_as_settings(const struct next_step *step)
 {
 	const struct advised_setting *c = step->changes;
-	struct message advised = message_textf("`%s=%s`", c->setting, c->advised);
+	struct message advised = MESSAGE_FILL("`{0}={1}`", c->setting, c->advised);
 
 	if (step->n_changes > 1)
 		advised = MESSAGE(ADVICE_AND, advised,
-				  message_textf("`%s=%s`", c[1].setting, c[1].advised));
+				  MESSAGE_FILL("`{0}={1}`", c[1].setting, c[1].advised));
 	return MESSAGE(ADVICE_SET_ON, advised,
 		       step->of ? MESSAGE(ADVICE_ON_TOPIC, step->of)
 				: MESSAGE_PLAIN(ADVICE_ON_NODES));

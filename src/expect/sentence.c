@@ -58,9 +58,8 @@ static struct message sentence_of_held(const struct verdicts *v)
 			      : MESSAGE(SENTENCE_ALL, held);
 	for (size_t i = 0; i < v->len; i++)
 		if (v->expect_result[i].is_idle)
-			message_append(
-				&idle, ", ",
-				message_textf("`%s`", v->expect_result[i].expect->kind));
+			message_append(&idle, ", ",
+				       message_code(v->expect_result[i].expect->kind));
 	return idle.en ? MESSAGE(COVERAGE_IDLE, m, idle) : m;
 }
 

@@ -104,7 +104,7 @@ struct doubt findings_acceptance_doubt(const struct findings *f, enum anomaly an
 
 struct message acceptance_name(const struct accepted_finding *x)
 {
-	return message_textf("`%s` (%s)", x->kind, x->service);
+	return MESSAGE_FILL("`{0}` ({1})", x->kind, x->service);
 }
 
 static enum acceptance_state acceptance_judge(const struct findings *f,

@@ -154,7 +154,7 @@ static void method_write_notes(struct writer *w)
 		if (!any)
 			w_paragraph(w, MESSAGE_PLAIN(METHOD_NOTES));
 		any = true;
-		w_item(w, message_pair(w->f->notes[i].en, w->f->notes[i].ru));
+		w_item(w, w->f->notes[i]);
 	}
 }
 

@@ -13,8 +13,7 @@ void write_title(struct writer *w)
 	w_part_begin(w, "title");
 	tree_add_heading(w->tree, 1, plan_title_in(w->plan, w->lang), NULL);
 	w_paragraph(w, MESSAGE(VERDICT, sentence_verdict(w->loaded->v.overall),
-			       message_pair(w->loaded->v.sentence.en,
-					    w->loaded->v.sentence.ru)));
+			       w->loaded->v.sentence));
 	tree_close(w->tree);
 }
 
