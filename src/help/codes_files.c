@@ -296,7 +296,7 @@ const struct code_advice advice_files[] = {
 	{CODE_CHART,
 	 "gnuplot is not installed, failed, or exceeded its time limit. The report has no chart.",
 	 "Install gnuplot-nox and fonts-dejavu-core, and create the report again."},
-	{CODE_CONVERTER, "Chromium (for a PDF) or pandoc (for a Word file) is not installed, or has failed.", "Install it. Or write `--format print`, and print that file from any browser."},
+	{CODE_CONVERTER, "Chromium (for a PDF), pandoc (for a Word file) or rsvg-convert (for a PNG) is not installed, or has failed.", "Install it. Or write `--format print`, and print that file from any browser."},
 {CODE_SUMMARY,
 	 "kchaos cannot write the file in GITHUB_STEP_SUMMARY. Verdict and exit code are not affected.",
 	 "Make the file writable, or unset the variable."},

@@ -36,6 +36,7 @@
 #include "messages/logs.h"
 #include "messages/page.h"
 #include "messages/peculiarities.h"
+#include "messages/picture.h"
 #include "messages/programs.h"
 #include "messages/replacement.h"
 #include "messages/screen.h"
@@ -71,6 +72,7 @@
 	ADVICE_PHRASES(X)      \
 	TIMELINE_PHRASES(X)    \
 	PAGE_PHRASES(X)        \
+	PICTURE_PHRASES(X)     \
 	COVERAGE_PHRASES(X)    \
 	HISTORY_PHRASES(X)     \
 	HEALTH_PHRASES(X)      \

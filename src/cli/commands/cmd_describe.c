@@ -1,15 +1,21 @@
-/* cmd_describe.c - `kchaos describe`: tables of a running cluster, or of the clusters recorded in a run. */
+/* cmd_describe.c - `kchaos describe`: tables or a picture of a running cluster, or of the clusters recorded in a run. */
 #include "admin/cluster_description.h"
+#include "base/file.h"
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "cli/open/node_access.h"
 #include "cli/open/nodes.h"
 #include "cli/open/project.h"
+#include "cli/output/formats.h"
 #include "cli/output/live.h"
 #include "record/description_json.h"
 #include "record/reader.h"
+#include "report/picture/cluster_picture.h"
+#include "report/render/converter.h"
 #include "report/sections/cluster_tables.h"
+
+#include <strings.h>
 
 /* Nodes that are there answer in a fraction of it; one that is paused is waited for. */
 #define LOOK_NS (4 * NS_PER_S)
@@ -31,13 +37,65 @@ static void cmd_describe_print(const struct cli *cli, const struct description *
 	cli_print(&out);
 }
 
+/* ---- a picture ---- */
+
+static bool cmd_describe_wants(const struct cli *cli, const char *extension)
+{
+	const char *dot = strrchr(cli->value[OPTION_OUT], '.');
+
+	return dot && strcasecmp(dot, extension) == 0;
+}
+
+static int cmd_describe_check_picture(const struct cli *cli, enum lang *lang,
+				      struct err *e)
+{
+	const char *file = cli->value[OPTION_OUT];
+
+	if (format_lang(cli->value[OPTION_LANG], lang, e) < 0)
+		return -1;
+	if (!file && cli->count[OPTION_LANG])
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"'--lang' is the language of the picture: add '-o cluster.svg', or .png");
+	if (!file)
+		return 0;
+	if (cli->count[OPTION_JSON])
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"'-o' draws a picture, and '--json' prints: use one of them");
+	if (cmd_describe_wants(cli, ".png"))
+		return converter_check("png", e);
+	if (!cmd_describe_wants(cli, ".svg"))
+		return err_set(e, CODE_OPTION_VALUE,
+			       "'-o' draws a picture, so '%s' must end in .svg or .png",
+			       file);
+	return 0;
+}
+
+/* Releases `svg`. */
+static int cmd_describe_write_picture(const struct cli *cli, struct strbuf *svg,
+				      struct err *e)
+{
+	const char *file = cli->value[OPTION_OUT];
+	struct strbuf png = STRBUF_INIT;
+	const struct strbuf *bytes = cmd_describe_wants(cli, ".png") ? &png : svg;
+	int rc = bytes == svg ? 0 : converter_run("png", svg, file, &png, e);
+
+	if (rc == 0)
+		rc = file_write_atomic(file, strbuf_text(bytes), bytes->len, e);
+	strbuf_release(&png);
+	strbuf_release(svg);
+	return rc;
+}
+
 /* ---- a cluster ---- */
 
 static int cmd_describe_print_current(const struct cli *cli, struct cluster *c,
-				      UNUSED void *arg, struct err *e)
+				      void *lang, struct err *e)
 {
 	const struct topology *t = cluster_topology(c);
 	struct description d = {0};
+	struct strbuf svg = STRBUF_INIT;
 	struct node_access access;
 
 	if (node_access_begin(&access, c, e) < 0)
@@ -49,9 +107,12 @@ static int cmd_describe_print_current(const struct cli *cli, struct cluster *c,
 	}
 	for (size_t i = 0; i < t->len; i++)
 		d.nodes[i].process = xstrdup(node_process(c, &t->nodes[i]));
-	cmd_describe_print(cli, &d, "");
+	if (cli->value[OPTION_OUT])
+		cluster_picture_of_description(&d, *(const enum lang *)lang, &svg);
+	else
+		cmd_describe_print(cli, &d, "");
 	description_release(&d);
-	return 0;
+	return svg.len ? cmd_describe_write_picture(cli, &svg, e) : 0;
 }
 
 /* ---- a run ---- */
@@ -138,10 +199,48 @@ static int cmd_describe_run(const struct cli *cli, struct err *e)
 	return rc;
 }
 
+/* The end without --phase. */
+static int cmd_describe_draw_phase(const struct cli *cli, const struct findings *f,
+				   enum lang lang, struct err *e)
+{
+	const struct plan *plan = &f->run->header.plan;
+	const char *wanted = cli->value[OPTION_PHASE];
+	struct strbuf svg = STRBUF_INIT;
+	int phase;
+
+	if (cmd_describe_parse_phase(plan, wanted ? wanted : "end", &phase, e) < 0)
+		return -1;
+	if (!cluster_picture_is_known(f))
+		return err_set(e, CODE_RUN_HAS_NOT, "'%s' has no cluster state to draw",
+			       f->run->dir);
+	if (phase < (int)plan->n_phases && !f->phases[phase].begun)
+		return err_set(e, CODE_RUN_HAS_NOT, "'%s' ended before phase %d",
+			       f->run->dir, phase + 1);
+	cluster_picture_svg(f, cluster_picture_at_phase(f, (size_t)phase), lang, &svg);
+	return cmd_describe_write_picture(cli, &svg, e);
+}
+
+static int cmd_describe_draw_run(const struct cli *cli, enum lang lang, struct err *e)
+{
+	struct loaded_run run;
+	int rc;
+
+	if (loaded_run_open(&run, cli->args[0], 0, e) < 0)
+		return -1;
+	rc = cmd_describe_draw_phase(cli, &run.f, lang, e);
+	loaded_run_close(&run);
+	return rc;
+}
+
 int command_describe(const struct cli *cli, struct err *e)
 {
+	enum lang lang;
+
+	if (cmd_describe_check_picture(cli, &lang, e) < 0)
+		return -1;
 	if (cli->n_args && run_dir_exists(cli->args[0]))
-		return cmd_describe_run(cli, e);
+		return cli->value[OPTION_OUT] ? cmd_describe_draw_run(cli, lang, e)
+					      : cmd_describe_run(cli, e);
 	if (cli->value[OPTION_PHASE])
 		return err_set(
 			e, CODE_NOT_A_RUN,
@@ -151,5 +250,5 @@ int command_describe(const struct cli *cli, struct err *e)
 		return err_set(e, CODE_NOT_A_RUN,
 			       "'%s' is not a run directory: it has no run.json",
 			       cli->args[0]);
-	return inspect_project(cli, cmd_describe_print_current, NULL, e);
+	return inspect_project(cli, cmd_describe_print_current, &lang, e);
 }

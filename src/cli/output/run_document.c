@@ -4,7 +4,7 @@
 #include "base/mem.h"
 #include "base/word_list.h"
 #include "cli/output/formats.h"
-#include "report/document/converter.h"
+#include "report/render/converter.h"
 
 #include <time.h>
 

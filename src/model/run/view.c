@@ -377,6 +377,14 @@ int view_topic_partitions(const struct view *v, const char *topic)
 	return n;
 }
 
+void isr_count_add(struct isr_count *c, const struct partition_view *p)
+{
+	c->in_sync += p->isr.len;
+	c->replicas += p->replicas.len;
+	c->leaderless += p->leader < 0;
+	c->under_replicated += p->isr.len < p->replicas.len;
+}
+
 struct isr_count view_isr(const struct view *v, const char *topic)
 {
 	const struct node_view *n = view_reference_broker(v);
@@ -385,12 +393,8 @@ struct isr_count view_isr(const struct view *v, const char *topic)
 	for (size_t i = 0; n && i < n->partitions.len; i++) {
 		const struct partition_view *p = n->partitions.at[i];
 
-		if (topic && strcmp(topic, p->topic) != 0)
-			continue;
-		c.in_sync += p->isr.len;
-		c.replicas += p->replicas.len;
-		c.leaderless += p->leader < 0;
-		c.under_replicated += p->isr.len < p->replicas.len;
+		if (!topic || strcmp(topic, p->topic) == 0)
+			isr_count_add(&c, p);
 	}
 	return c;
 }

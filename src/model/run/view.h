@@ -124,6 +124,7 @@ struct isr_count {
 	size_t leaderless;
 	size_t under_replicated; /* partitions with ISR smaller than replicas */
 };
+void isr_count_add(struct isr_count *c, const struct partition_view *p);
 /* Counts the partitions of a topic. NULL: of all topics. */
 struct isr_count view_isr(const struct view *v, const char *topic);
 

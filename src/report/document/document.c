@@ -5,8 +5,8 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "report/document/blocks.h"
-#include "report/document/converter.h"
 #include "report/document/sections.h"
+#include "report/render/converter.h"
 
 enum { FILE_MOST = 64 << 20 };
 

@@ -3,16 +3,35 @@
  *
  *     many_reports RUN FOLDER SHAPE...
  *
- * A shape is LANG.FORMAT, and names the file in FOLDER. The format `details` is md with --verbose.
+ * A shape is LANG.FORMAT, and names the file in FOLDER. The format `details` is md with --verbose. The format `pictures`
+ * is what `kchaos describe -o` draws of each phase that began and of the end, each after a line with its index.
  */
 #include "base/file.h"
 #include "base/mem.h"
 #include "cli/output/formats.h"
 #include "cli/output/live.h"
+#include "report/picture/cluster_picture.h"
 
 #include <stdio.h>
 
 enum { FIRST_SHAPE = 3 };
+
+static int write_pictures(const struct report_request *t, struct strbuf *out,
+			  UNUSED struct err *e)
+{
+	const struct findings *f = &t->runs->f;
+	size_t n = f->run->header.plan.n_phases;
+
+	for (size_t i = 0; i <= n && cluster_picture_is_known(f); i++) {
+		if (i < n && !f->phases[i].begun)
+			continue;
+		strbuf_addf(out, "phase %zu\n", i);
+		cluster_picture_svg(f, cluster_picture_at_phase(f, i), t->lang, out);
+	}
+	return 0;
+}
+
+static const struct format pictures = {.name = "pictures", .write = write_pictures};
 
 static int write_shape(const struct loaded_run *run, const char *folder,
 		       const char *shape, struct err *e)
@@ -23,7 +42,10 @@ static int write_shape(const struct loaded_run *run, const char *folder,
 					 .len = 1,
 					 .is_verbose = strcmp(name, "details") == 0,
 					 .width = live_columns()};
-	const struct format *format = format_find(request.is_verbose ? "md" : name, e);
+	const struct format *format =
+		strcmp(name, pictures.name) == 0
+			? &pictures
+			: format_find(request.is_verbose ? "md" : name, e);
 	char *lang = xstrndup(shape, dot), *path = xasprintf("%s/%s", folder, shape);
 	struct strbuf text = STRBUF_INIT;
 	int rc = format ? format_lang(lang, &request.lang, e) : -1;

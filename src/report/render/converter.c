@@ -1,4 +1,4 @@
-#include "report/document/converter.h"
+#include "report/render/converter.h"
 
 #include "base/clock.h"
 #include "base/file.h"
@@ -39,9 +39,32 @@ static const char widths_filter[] =
 	"  return pandoc.utils.from_simple_table(s)\n"
 	"end\n";
 
+static const char *const browsers[] = {
+	"chromium",
+	"chromium-browser",
+	"google-chrome",
+	"google-chrome-stable",
+	"microsoft-edge",
+	"/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+	"/Applications/Chromium.app/Contents/MacOS/Chromium",
+	NULL};
+static const char *const pandocs[] = {"pandoc", NULL}, *const rsvgs[] = {"rsvg-convert",
+									 NULL};
+
+#define BROWSER_ARGUMENTS                                                                                                       \
+	"--headless --disable-gpu --disable-dev-shm-usage --no-first-run --use-mock-keychain --user-data-dir=\"$PWD/profile\" " \
+	"--disable-background-networking --no-proxy-server '--host-resolver-rules=MAP * ~NOTFOUND' "
+#define PRINT_INSTEAD "try '--format print', and print that from a browser"
+#define SVG_INSTEAD   "try an SVG file"
+#define PNG_INSTALL \
+	"a PNG needs rsvg-convert or Chromium: 'apt install librsvg2-bin' or 'brew install librsvg'"
+
+/* Of the rows of one format, the first whose program is there is used. */
 static const struct converter {
 	const char *format, *input, *output, *install;
-	const char *programs[8];
+	/* what to do if it fails */
+	const char *instead;
+	const char *const *programs;
 	/* for a shell in the folder of the input */
 	const char *arguments;
 	/* the text of filter.lua; or NULL */
@@ -49,35 +72,27 @@ static const struct converter {
 	/* the last line of a complete output; NULL: only the exit code tells */
 	const char *last_line;
 } converters[] = {
-	{"pdf",
-	 "in.html",
-	 "out.pdf",
+	{"pdf", "in.html", "out.pdf",
 	 "a PDF needs Chromium or Chrome: 'apt install chromium'; or print the file of '--format print' from any browser",
-	 {"chromium", "chromium-browser", "google-chrome", "google-chrome-stable",
-	  "microsoft-edge",
-	  "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
-	  "/Applications/Chromium.app/Contents/MacOS/Chromium"},
-	 "--headless --disable-gpu --disable-dev-shm-usage --no-first-run --use-mock-keychain --user-data-dir=\"$PWD/profile\" "
-	 "--disable-background-networking --no-proxy-server '--host-resolver-rules=MAP * ~NOTFOUND' --no-pdf-header-footer --print-to-pdf=\"$PWD/out.pdf\" ./in.html",
-	 NULL,
-	 "%%EOF"},
-	{"docx",
-	 "in.md",
-	 "out.docx",
+	 PRINT_INSTEAD, browsers,
+	 BROWSER_ARGUMENTS
+	 "--no-pdf-header-footer --print-to-pdf=\"$PWD/out.pdf\" ./in.html",
+	 NULL, "%%EOF"},
+	{"docx", "in.md", "out.docx",
 	 "a Word file needs pandoc: 'apt install pandoc' or 'brew install pandoc'",
-	 {"pandoc"},
-	 "-f gfm-emoji --lua-filter filter.lua in.md -o out.docx",
-	 widths_filter,
-	 NULL},
+	 PRINT_INSTEAD, pandocs, "-f gfm-emoji --lua-filter filter.lua in.md -o out.docx",
+	 widths_filter, NULL},
+	{"png", "in.svg", "out.png", PNG_INSTALL, SVG_INSTEAD, rsvgs,
+	 "--zoom 2 -o out.png in.svg", NULL, NULL},
+	/* The first line of the SVG has its size. */
+	{"png", "in.svg", "out.png", PNG_INSTALL, SVG_INSTEAD, browsers,
+	 BROWSER_ARGUMENTS
+	 "--hide-scrollbars --force-device-scale-factor=2 --screenshot=\"$PWD/out.png\" "
+	 "--window-size=\"$(read -r tag <in.svg; tag=${tag#*viewBox=?0 0 }; tag=${tag%%?>*}; echo \"${tag% *},${tag#* }\")\" ./in.svg",
+	 NULL,
+	 "D\xae"
+	 "B`\x82"},
 };
-
-static const struct converter *converter_of(const char *format)
-{
-	for (size_t i = 0; i < ARRAY_LEN(converters); i++)
-		if (strcmp(converters[i].format, format) == 0)
-			return &converters[i];
-	return NULL;
-}
 
 static bool converter_is_in_path(const char *program)
 {
@@ -95,23 +110,36 @@ static bool converter_is_in_path(const char *program)
 	return is;
 }
 
-static const char *converter_program(const struct converter *c, struct err *e)
+static const char *converter_program(const struct converter *c)
 {
 	for (const char *const *program = c->programs; *program; program++)
 		if (converter_is_in_path(*program))
 			return *program;
-	(void)err_set(e, CODE_CONVERTER, "%s", c->install);
 	return NULL;
+}
+
+/* NULL: the format needs none. */
+static const struct converter *converter_of(const char *format)
+{
+	const struct converter *c = NULL;
+
+	for (size_t i = 0; i < ARRAY_LEN(converters); i++)
+		if (strcmp(converters[i].format, format) == 0 &&
+		    !(c && converter_program(c)))
+			c = &converters[i];
+	return c;
 }
 
 int converter_check(const char *format, struct err *e)
 {
 	const struct converter *c = converter_of(format);
 
-	return !c || converter_program(c, e) ? 0 : -1;
+	return !c || converter_program(c) ? 0
+					  : err_set(e, CODE_CONVERTER, "%s", c->install);
 }
 
-static int converter_fail(const char *program, const char *dir, struct err *e)
+static int converter_fail(const struct converter *c, const char *program, const char *dir,
+			  struct err *e)
 {
 	char *path = path_join(dir, "log");
 	struct strbuf log = STRBUF_INIT;
@@ -121,10 +149,8 @@ static int converter_fail(const char *program, const char *dir, struct err *e)
 
 	(void)file_read(path, CONVERTED_BYTES, &log, &unread);
 	line = str_last_line(strbuf_text(&log), &len);
-	(void)err_set(
-		e, CODE_CONVERTER,
-		"%s made no file (%.*s); try '--format print', and print that from a browser",
-		program, (int)utf8_skip(line, len, COMPLAINT_CHARS), line);
+	(void)err_set(e, CODE_CONVERTER, "%s made no file (%.*s); %s", program,
+		      (int)utf8_skip(line, len, COMPLAINT_CHARS), line, c->instead);
 	strbuf_release(&log);
 	free(path);
 	return -1;
@@ -213,7 +239,7 @@ static bool converter_execute(const struct converter *c, const char *program,
 	strbuf_addstr(&script, " && exec ");
 	shell_append_quoted(&script, program);
 	strbuf_addf(&script, " %s %s >log 2>&1",
-		    strcmp(c->format, "pdf") == 0 && geteuid() == 0 ? "--no-sandbox" : "",
+		    c->programs == browsers && geteuid() == 0 ? "--no-sandbox" : "",
 		    c->arguments);
 	has_worked = spawn_shell(strbuf_text(&script), environ, STDERR_FILENO, &pid) ==
 			     0 &&
@@ -243,7 +269,7 @@ static int converter_run_in(const struct converter *c, const char *program,
 	if (rc == 0)
 		rc = converter_execute(c, program, dir, output)
 			     ? file_read(output, CONVERTED_BYTES, out, e)
-			     : converter_fail(program, dir, e);
+			     : converter_fail(c, program, dir, e);
 	/* NOLINTNEXTLINE(concurrency-mt-unsafe): it does not change the current folder */
 	(void)nftw(dir, converter_remove_entry, 16, FTW_DEPTH | FTW_PHYS);
 	free(filter);
@@ -252,13 +278,23 @@ static int converter_run_in(const struct converter *c, const char *program,
 	return rc;
 }
 
-/* Not in /tmp, which a Chromium from a snap package does not see. */
+/* A Chromium from a snap package does not see /tmp. Caller frees. */
+static char *converter_folder(const struct converter *c, const char *file)
+{
+	const char *temporary = environment_get("TMPDIR");
+
+	if (c && c->programs == rsvgs)
+		return xstrdup(temporary && *temporary ? temporary : "/tmp");
+	return path_dir(file ? file : "");
+}
+
 int converter_run(const char *format, const struct strbuf *source, const char *file,
 		  struct strbuf *out, struct err *e)
 {
 	const struct converter *c = converter_of(format);
-	const char *program = c ? converter_program(c, e) : NULL;
-	char *beside = path_dir(file ? file : ""),
+	const char *program = c && converter_check(format, e) == 0 ? converter_program(c)
+								   : NULL;
+	char *beside = converter_folder(c, file),
 	     *dir = path_join(beside, "kchaos-XXXXXX");
 	struct sigaction before[ARRAY_LEN(converter_signals)];
 	int rc = -1;
