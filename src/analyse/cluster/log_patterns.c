@@ -8,6 +8,7 @@
 #include "analyse/cluster/peculiarities.h"
 #include "analyse/cluster/steps.h"
 #include "base/mem.h"
+#include "base/sieve.h"
 #include "model/plan/probe_topic.h"
 
 /* The words say no more than the line does, also when it is written at a start or at each retry.
@@ -159,8 +160,11 @@ static char *log_line_name(const struct log_pattern *p, const char *line)
 /* NULL: a line that means nothing here. */
 static const struct log_pattern *log_pattern_match(const char *line)
 {
+	struct sieve text;
+
+	sieve_init(&text, line);
 	for (size_t i = 0; i < ARRAY_LEN(log_patterns); i++)
-		if (strstr(line, log_patterns[i].needle))
+		if (sieve_has(&text, log_patterns[i].needle))
 			return &log_patterns[i];
 	return NULL;
 }

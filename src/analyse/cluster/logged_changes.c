@@ -2,6 +2,7 @@
 #include "analyse/cluster/replay.h"
 
 #include "base/mem.h"
+#include "base/sieve.h"
 #include "model/run/watched.h"
 
 /* The first row that fits counts. */
@@ -78,13 +79,11 @@ static bool group_is_of_requests(const struct plan *plan, const char *group)
 	return plan_owns_group(plan, group);
 }
 
-/* False: the row does not fit. */
+/* The line has the words of the row. False: the rest does not fit. */
 static bool log_line_add_change(struct findings *f, const struct node_log_line *line,
 				const struct logged_change *row)
 {
-	const char *from = strstr(line->text, row->words)
-				   ? strstr(line->text, row->before)
-				   : NULL;
+	const char *from = strstr(line->text, row->before);
 	const char *to = from ? strstr(from + strlen(row->before), row->after) : NULL;
 	char *name;
 
@@ -113,9 +112,14 @@ void find_logged_changes(struct findings *f)
 	if (!f->run->dir ||
 	    run_log_lines(f->run, f->begin_ns, INT64_MAX, &lines, &len, &e) < 0)
 		return;
-	for (size_t i = 0; i < len; i++)
+	for (size_t i = 0; i < len; i++) {
+		struct sieve text;
+
+		sieve_init(&text, lines[i].text);
 		for (size_t k = 0; k < ARRAY_LEN(logged_changes); k++)
-			if (log_line_add_change(f, &lines[i], &logged_changes[k]))
+			if (sieve_has(&text, logged_changes[k].words) &&
+			    log_line_add_change(f, &lines[i], &logged_changes[k]))
 				break;
+	}
 	run_log_lines_free(lines, len);
 }
