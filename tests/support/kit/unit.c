@@ -26,6 +26,7 @@ struct suite {
 
 struct result {
 	int passed, failed;
+	int row;          /* of the test that runs its rows in one process */
 	bool is_complete; /* else the runner died */
 };
 
@@ -55,18 +56,89 @@ static void show_unmatched_filters(void)
 	(void)printf("\n");
 }
 
-static void run_suite(size_t i)
+static bool does_fork(void)
 {
-	SRunner *sr = srunner_create(unit_suite_for_check(suites[i].tests));
-	struct result r = {.is_complete = true};
+	const char *mode = getenv("CK_FORK");
+
+	return !mode || strcmp(mode, "no") != 0;
+}
+
+/* A process costs more than most rows. With a sanitizer each row has its own, which shows that none needs another. */
+static bool joins_rows(const struct unit_entry *e)
+{
+	return !UNIT_IS_SANITIZED && does_fork() && !e->settings.tags &&
+	       e->end() - e->first > 1;
+}
+
+/* Returns the first row that has not run. */
+static int run_joined_rows(const struct unit_suite *s, size_t test, struct result *r)
+{
+	const struct unit_entry *e = &s->tests[test];
+	SRunner *sr = srunner_create(unit_joined_rows_for_check(s, test, &r->row));
+	int next = e->end();
+
+	r->row = e->first;
+	srunner_run_all(sr, CK_SILENT);
+	if (srunner_ntests_failed(sr)) {
+		TestResult **failures = srunner_failures(sr);
+
+		(void)printf("%s:%d:F:%s:%s:%d: %s\n", tr_lfile(*failures),
+			     tr_lno(*failures), s->name, e->test.name, r->row,
+			     tr_msg(*failures));
+		free(failures);
+		r->failed++;
+		r->passed += r->row - e->first;
+		next = r->row + 1;
+	} else if (srunner_ntests_run(sr)) {
+		r->passed += r->row + 1 - e->first;
+		next = r->row + 1; /* a row may have ended the process well */
+	}
+	srunner_free(sr);
+	return next;
+}
+
+static void run_rows_apart(const struct unit_suite *s, size_t test, int first,
+			   struct result *r)
+{
+	SRunner *sr = srunner_create(unit_test_for_check(s, test, first));
 
 	srunner_run_all(sr, CK_SILENT);
-	r.failed = srunner_ntests_failed(sr);
-	r.passed = srunner_ntests_run(sr) - r.failed;
-	if (r.failed)
+	r->failed += srunner_ntests_failed(sr);
+	r->passed += srunner_ntests_run(sr) - srunner_ntests_failed(sr);
+	if (srunner_ntests_failed(sr))
 		srunner_print(sr, CK_NORMAL);
 	srunner_free(sr);
-	results[i] = r;
+}
+
+static void run_suite(size_t i)
+{
+	const struct unit_suite *s = suites[i].tests;
+
+	for (size_t k = 0; k < s->n_tests; k++) {
+		const struct unit_entry *e = &s->tests[k];
+		int row = joins_rows(e) ? run_joined_rows(s, k, &results[i]) : e->first;
+
+		if (row < e->end())
+			run_rows_apart(s, k, row, &results[i]);
+		(void)fflush(stdout); /* else the next test would print it again */
+	}
+	results[i].is_complete = true;
+}
+
+static bool is_filtered_out(const char *filter, const char *name)
+{
+	return getenv(filter) && strcmp(getenv(filter), name) != 0;
+}
+
+/* Each suite that check would leave out would cost a process. */
+static bool is_chosen(const struct unit_suite *s)
+{
+	if (is_filtered_out("CK_RUN_SUITE", s->name))
+		return false;
+	for (size_t i = 0; i < s->n_tests; i++)
+		if (!is_filtered_out("CK_RUN_CASE", s->tests[i].test.name))
+			return true;
+	return false;
 }
 
 /* Whoever ends this program ends its runners, and they their tests. */
@@ -166,9 +238,7 @@ static void run_side_by_side(void)
 
 static void run_all(void)
 {
-	const char *fork_mode = getenv("CK_FORK");
-
-	if (fork_mode && strcmp(fork_mode, "no") == 0) { /* for a debugger */
+	if (!does_fork()) { /* for a debugger */
 		for (size_t i = 0; i < n_suites; i++)
 			run_suite(i);
 		return;
@@ -190,11 +260,11 @@ static void ask_no_name_server(void)
 static void list_suites(void)
 {
 	unit_registered_suites(&registered);
-	n_suites = registered.n;
-	suites = calloc(n_suites, sizeof(*suites));
+	suites = calloc(registered.n, sizeof(*suites));
 	must(suites != NULL, "calloc");
-	for (size_t i = 0; i < n_suites; i++)
-		suites[i].tests = &registered.items[i];
+	for (size_t i = 0; i < registered.n; i++)
+		if (is_chosen(&registered.items[i]))
+			suites[n_suites++].tests = &registered.items[i];
 }
 
 int main(void)
@@ -203,7 +273,7 @@ int main(void)
 
 	err_is_strict = true;
 	list_suites();
-	results = mmap(NULL, n_suites * sizeof(*results), PROT_READ | PROT_WRITE,
+	results = mmap(NULL, registered.n * sizeof(*results), PROT_READ | PROT_WRITE,
 		       MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 	must(results != MAP_FAILED, "mmap");
 	ask_no_name_server();

@@ -2,11 +2,15 @@
 
 #include "base/mem.h"
 
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define UNIT_FOLDER "tests/unit/"
 #define FILE_PREFIX "test_"
+
+enum { DEFAULT_TIMEOUT = 4 }; /* seconds, as in check */
 
 static struct unit_entry *registered;
 static size_t n_registered;
@@ -113,22 +117,71 @@ void unit_suites_release(struct unit_suites *all)
 	strbuf_release(&all->mistakes);
 }
 
-Suite *unit_suite_for_check(const struct unit_suite *suite)
+static const struct unit_entry *joined_test;
+static int *joined_row;
+
+static unsigned seconds_for_row(const struct unit_entry *e)
 {
-	Suite *s = suite_create(suite->name);
+	const char *factor = getenv("CK_TIMEOUT_MULTIPLIER");
+	int seconds = e->settings.timeout ? e->settings.timeout : DEFAULT_TIMEOUT;
 
-	for (size_t i = 0; i < suite->n_tests; i++) {
-		const struct unit_entry *e = &suite->tests[i];
-		TCase *c = tcase_create(e->test.name);
+	return (unsigned)(seconds * (factor ? strtod(factor, NULL) : 1));
+}
 
-		tcase_add_checked_fixture(c, e->settings.setup, e->settings.teardown);
-		if (e->settings.timeout)
-			tcase_set_timeout(c, e->settings.timeout);
-		if (e->settings.tags)
-			tcase_set_tags(c, e->settings.tags);
-		tcase_add_loop_test_raise_signal(c, &e->test, e->signal, e->first,
-						 e->end());
-		suite_add_tcase(s, c);
+static void run_rows(UNUSED int index)
+{
+	const struct unit_entry *e = joined_test;
+	int end = e->end();
+
+	(void)signal(SIGALRM, SIG_DFL);
+	for (int row = e->first; row < end; row++) {
+		*joined_row = row;
+		(void)alarm(seconds_for_row(e));
+		_mark_point(e->test.file, e->test.line);
+		if (e->settings.setup)
+			e->settings.setup();
+		e->test.fn(row);
+		if (e->settings.teardown)
+			e->settings.teardown();
 	}
+}
+
+static TCase *case_for(const struct unit_entry *e)
+{
+	TCase *c = tcase_create(e->test.name);
+
+	if (e->settings.tags)
+		tcase_set_tags(c, e->settings.tags);
+	return c;
+}
+
+Suite *unit_test_for_check(const struct unit_suite *suite, size_t test, int first)
+{
+	const struct unit_entry *e = &suite->tests[test];
+	Suite *s = suite_create(suite->name);
+	TCase *c = case_for(e);
+
+	tcase_add_checked_fixture(c, e->settings.setup, e->settings.teardown);
+	if (e->settings.timeout)
+		tcase_set_timeout(c, e->settings.timeout);
+	tcase_add_loop_test_raise_signal(c, &e->test, e->signal, first, e->end());
+	suite_add_tcase(s, c);
+	return s;
+}
+
+Suite *unit_joined_rows_for_check(const struct unit_suite *suite, size_t test, int *row)
+{
+	static TTest joined;
+	const struct unit_entry *e = &suite->tests[test];
+	Suite *s = suite_create(suite->name);
+	TCase *c = case_for(e);
+
+	joined_test = e;
+	joined_row = row;
+	joined = e->test;
+	joined.fn = run_rows;
+	tcase_set_timeout(c, 0); /* each row has its own */
+	tcase_add_test(c, &joined);
+	suite_add_tcase(s, c);
 	return s;
 }

@@ -13,9 +13,9 @@ struct unit_settings {
 	void (*setup)(void);    /* before each test, in its process */
 	void (*teardown)(void); /* after each test that has passed */
 	int timeout;            /* seconds for each test; 0: check's default */
-	const char *tags;       /* "dies": the test needs a process of its own */
-	bool is_long;           /* the suite takes 10 s or more, and begins at once */
-	bool is_skipped;        /* the tests cannot run in this build or on this system */
+	const char *tags; /* "dies": the test, and each row, needs a process of its own */
+	bool is_long;     /* the suite takes 10 s or more, and begins at once */
+	bool is_skipped;  /* the tests cannot run in this build or on this system */
 };
 
 /* A test, or a SUITE(), whose `test` has only a file and a line. */
@@ -48,7 +48,10 @@ void unit_registered_suites(struct unit_suites *all);
 void unit_suites_make(struct unit_suites *all, struct unit_entry *entries, size_t n);
 void unit_suites_release(struct unit_suites *all);
 
-/* Each test is a case of its own name, so that CK_RUN_CASE selects it. */
-Suite *unit_suite_for_check(const struct unit_suite *suite);
+/* A test with its rows from `first` on, each in its own process. It is a case of its own name, so that CK_RUN_CASE selects it. */
+Suite *unit_test_for_check(const struct unit_suite *suite, size_t test, int first);
+
+/* All its rows in one process, which writes the row that it has reached to `row`, and ends at the first that fails. */
+Suite *unit_joined_rows_for_check(const struct unit_suite *suite, size_t test, int *row);
 
 #endif

@@ -23,6 +23,7 @@ static struct err e;
 
 static void set_up(void)
 {
+	e = (struct err){0};
 	torture_begin(&t);
 }
 static void tear_down(void)

@@ -16,6 +16,8 @@ static void release_all(void)
 {
 	known_topics_release(&known);
 	look_release(&look);
+	known = (struct known_topics){0};
+	look = (struct look){.plan = &plan};
 }
 
 /* The first of the ISR leads. */

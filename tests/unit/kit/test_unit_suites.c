@@ -1,6 +1,10 @@
 #include "base/base.h"
 #include "unit.h"
 
+#include <signal.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
 #define FIRST  "tests/unit/report/ci/test_github.c"
 #define SECOND "tests/unit/run/test_phases.c"
 
@@ -95,4 +99,62 @@ TEST(an_empty_loop_and_settings_without_a_test_are_mistakes)
 		"tests/unit/report/ci/test_github.c:1: the loop of t is empty\n"
 		"tests/unit/report/ci/test_github.c:2: no test follows this SUITE()\n"
 		"tests/unit/run/test_phases.c:3: no test follows this SUITE()\n");
+}
+
+static bool is_set_up;
+
+static void set_up_row(void)
+{
+	ck_assert(!is_set_up);
+	is_set_up = true;
+}
+
+static void tear_down_row(void)
+{
+	is_set_up = false;
+}
+
+static void fails_in_row_2(int i)
+{
+	ck_assert(is_set_up);
+	ck_assert_int_ne(i, 2);
+}
+
+static void dies_in_row_2(int i)
+{
+	if (i == 2)
+		(void)raise(SIGKILL);
+}
+
+/* The alarm of the row is brought forward, if there is one. */
+static void hangs_in_row_2(int i)
+{
+	if (i == 2 && alarm(0) > 0)
+		(void)raise(SIGALRM);
+}
+
+static int four(void)
+{
+	return 4;
+}
+
+static const TFun bodies[] = {fails_in_row_2, dies_in_row_2, hangs_in_row_2};
+
+SUITE(.tags = "dies");
+
+LOOP_TEST(joined_rows_end_at_the_one_that_fails, ARRAY_LEN(bodies))
+{
+	struct unit_entry e = {
+		.test = {"t", bodies[_i], FIRST, 1},
+		.end = four,
+		.settings = {.setup = set_up_row, .teardown = tear_down_row}};
+	struct unit_suite s = {.name = (char[]){"s"}, .tests = &e, .n_tests = 1};
+	int *row = mmap(NULL, sizeof(*row), PROT_READ | PROT_WRITE,
+			MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	SRunner *sr = srunner_create(unit_joined_rows_for_check(&s, 0, row));
+
+	srunner_run(sr, "s", "t", CK_SILENT);
+	ck_assert_int_eq(srunner_ntests_failed(sr), 1);
+	ck_assert_int_eq(*row, 2);
+	srunner_free(sr);
 }

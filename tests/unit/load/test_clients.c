@@ -215,6 +215,8 @@ TEST(late_clients_do_nothing_until_a_change_names_them)
 	free(rows.at);
 }
 
+SUITE(.name = "commits", GROUP_FIXTURE);
+
 LOOP_TEST(a_failed_commit_is_recorded_with_its_error, 3)
 {
 	static const enum commit_mode modes[] = {COMMIT_AUTO, COMMIT_SYNC, COMMIT_ASYNC};
@@ -235,6 +237,8 @@ LOOP_TEST(a_failed_commit_is_recorded_with_its_error, 3)
 	(void)bench_end(&bench, 1000);
 	check_event("failed with error 12, OFFSET_METADATA_TOO_LARGE");
 }
+
+SUITE(.name = "consumers", GROUP_FIXTURE);
 
 TEST(without_a_group_a_killed_consumer_goes_on_where_it_was)
 {

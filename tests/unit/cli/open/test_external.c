@@ -243,6 +243,7 @@ LOOP_TEST(faults_on_a_degraded_cluster_need_another_word, 2)
 	site_says.node[_i == 0 ? 2 : SITE_CONTROLLER].has_stopped_fetching = true;
 	site_says.leader = 1;
 	write_scenario("stop: kafka1");
+	allows_degraded = true;
 	SITE_OK(open_allowing("ours"));
 	allows_degraded = false;
 	SITE_FAILS(open_allowing("ours"), CODE_CLUSTER_DEGRADED, "--allow-degraded");
