@@ -19,6 +19,9 @@ recorded=()
 
 is_live() { [ -z "${REPLAY:-}" ]; }
 
+# No replay needs site-packages, with which Python takes three times as long to start.
+is_live || python3() { command python3 -S "$@"; }
+
 # live COMMAND... : not in a replay
 live() { ! is_live || "$@"; }
 
@@ -97,11 +100,12 @@ record() {
 	rc=$?
 }
 
+# Without gnuplot, whose picture no script looks at.
 replay() {
 	mkdir "$work/$1"
 	tar -C "$work/$1" --strip-components=1 -xJf "$top/tests/data/runs/$(kept_name "$1").tar.xz" || exit 3
 	"$KCHAOS" report "$work/$1" --format short >"$work/$1.out" 2>"$work/$1.err"
-	"$KCHAOS" analyse -q "$work/$1" >/dev/null 2>>"$work/$1.err"
+	PATH=$work/nothing "$KCHAOS" analyse -q "$work/$1" >/dev/null 2>>"$work/$1.err"
 }
 
 # run_live NAME ARGS... : kchaos run into $work/NAME, its output kept

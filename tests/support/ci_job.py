@@ -22,6 +22,11 @@ import yaml  # type: ignore[import-untyped]
 Step = dict[str, Any]
 
 
+def read_yaml(path: Path) -> dict[str, Any]:
+    """By libyaml where PyYAML has it, which is ten times as fast."""
+    return dict(yaml.load(path.read_text(), getattr(yaml, "CSafeLoader", yaml.SafeLoader)))
+
+
 def evaluate(expression: str, context: dict[str, str]) -> str:
     for name in map(str.strip, expression.split("||")):
         if name.startswith("vars."):
@@ -83,7 +88,7 @@ def run_action(uses: str, inputs: dict[str, str], store: Path) -> int:
         repository = context["github.action_repository"]
         shutil.copytree(store / repository, copies / repository, ignore=shutil.ignore_patterns(".git"))
         folder = copies / path
-    action = yaml.safe_load((folder / "action.yml").read_text())
+    action = read_yaml(folder / "action.yml")
     assert set(inputs) <= set(action["inputs"]), inputs
     context |= {f"inputs.{k}": inputs.get(k, v.get("default", "")) for k, v in action["inputs"].items()}
     os.environ["GITHUB_ACTION_PATH"] = str(folder)
@@ -120,5 +125,5 @@ def run_gitlab(pipeline: dict[str, Any]) -> int:
 
 
 if __name__ == "__main__":
-    document = yaml.safe_load(Path(sys.argv[2]).read_text())
+    document = read_yaml(Path(sys.argv[2]))
     sys.exit(run_github(document, Path(sys.argv[3])) if sys.argv[1] == "github" else run_gitlab(document))

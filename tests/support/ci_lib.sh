@@ -1,6 +1,7 @@
 # ci_lib.sh - what stands in for GitHub: a repository with the action, and its release on 127.0.0.1. After live/lib.sh.
 # shellcheck shell=bash disable=SC2034,SC2154
 python=$("$top/compose/host/packages.sh" --python)
+modules=$("$python" -c 'import yaml; print(yaml.__path__[0])')/..
 store=$work/github
 archive=kchaos-linux-$(uname -m).tar.gz
 export KCHAOS_REPOSITORY=example/kchaos KCHAOS_VERSION=v1 no_proxy=127.0.0.1
@@ -26,8 +27,11 @@ publish() {
 	export GITHUB_SERVER_URL=http://127.0.0.1:$port
 }
 
+# ci_job ARGUMENT... : see ci_job.py. Python starts sooner if it need not look for site-packages.
+ci_job() { PYTHONPATH=$modules "$python" -B -S "$top/tests/support/ci_job.py" "$@"; }
+
 # github_job WORKFLOW : in the current folder, as a pull request from a fork unless FROM_FORK is empty
 github_job() {
 	rm -rf "$store/artifacts" "$store/summary.md"
-	FROM_FORK=${FROM_FORK-1} "$python" -B "$top/tests/support/ci_job.py" github "$1" "$store"
+	FROM_FORK=${FROM_FORK-1} ci_job github "$1" "$store"
 }

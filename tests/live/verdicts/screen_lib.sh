@@ -1,6 +1,7 @@
 # shellcheck shell=bash disable=SC2154
 # Checks of the last screen of the run $name, whose exit code is $rc.
-screen_has() { grep -qE -- "$1" <<<"$("$KCHAOS" report "$work/$name" --format short | tr -s ' \n' ' ')"; }
+screen() { if is_live; then "$KCHAOS" report "$work/$name" --format short; else cat "$work/$name.out"; fi; }
+screen_has() { grep -qE -- "$1" <<<"$(screen | tr -s ' \n' ' ')"; }
 lacks() { ! "$@"; }
 says() { check "$name: the screen says '$1'" screen_has "$1"; }
 never_says() { check "$name: the screen does not say '$1'" lacks screen_has "$1"; }

@@ -34,7 +34,7 @@ publish "$work/$archive" || exit 3
 trap 'kill "$server"; end' EXIT
 mkdir "$work/empty" && cd "$work/empty" || exit 3
 
-gitlab_job() { PATH=$work/bin:$PATH "$python" -B "$top/tests/support/ci_job.py" gitlab "$1"; }
+gitlab_job() { PATH=$work/bin:$PATH ci_job gitlab "$1"; }
 
 # ends CODE TEXT COMMAND...
 ends() {

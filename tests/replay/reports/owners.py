@@ -10,6 +10,8 @@ SHAPES = ("en.short", "en.text", "en.summary", "en.md", "en.details", "en.tap", 
 CLAIM = re.compile(
     r"(?<![\w.-])(\d+|[Nn]o|[Nn]one)( [\w']+){0,7} (lost|duplicated|duplicates?|loss)(?![\w-])|\b(lost|duplicated):? \d"
     r"|[Пп]отерян\w*:? (\w+ ){0,2}\d|не потеряна|[Пп]отерь\b[^.]* нет|дубликатов:? \d|\d дубликат")
+# Each claim has one of these, and most lines have none.
+SUBJECT = re.compile("los[st]|duplicate|отер|дубликат")
 OWNER = r"kchaos'|(клиент\w*) kchaos|application|приложения|[Cc]apture|захваченном|\brequests?\b|запрос|\bids?\b|идентификатор"
 # The sentence says that it is kchaos, or that the client is not known.
 OWNER += "|scenario's own|самого сценария|not traced to a client|из-за какого клиента"
@@ -45,7 +47,7 @@ def ownerless(text, shape, owner):
         pieces = [(line, "") for line in page_lines(text)]
     else:
         pieces = items(re.sub(r'^ *- "', "", unescape(text).replace("\\x3a", ":"), flags=re.MULTILINE))
-    for line, context in pieces:
+    for line, context in (piece for piece in pieces if SUBJECT.search(piece[0])):
         for sentence in SENTENCE_END.split(line):
             if CLAIM.search(NO_CLAIM.sub("", sentence)) and not owner.search(f"{sentence} {context}"):
                 yield sentence

@@ -8,6 +8,11 @@ set -uo pipefail
 # ---- the table ----
 
 unset V AGAIN KAFKA_IMAGE
+# The runner starts sixty times, here as quickly as the function python3.
+mkdir "$work/bin"
+printf '#!/bin/sh\nexec "%s" -S "$@"\n' "$interpreter" >"$work/bin/python3"
+chmod +x "$work/bin/python3"
+PATH=$work/bin:$PATH
 list() { tests/run.sh --list --again "$@"; }
 scripts() { awk '{ print $NF }' | sort -u; }
 # The seconds from start to end, with two lanes.
@@ -18,7 +23,7 @@ find tests/live -name '*.sh' -exec grep -l '^# Covers: \|^check ' {} + | grep -v
 	sort >"$work/scripts"
 check "every script of tests/live is run by a target" test -z "$(scripts <"$work/all" | comm -13 - "$work/scripts")"
 check "and says what it covers" test -z "$(xargs grep -L '^# Covers: ' <"$work/scripts")"
-covers_nothing() { xargs sed -n 's/^# Covers: //p' <"$work/scripts" | xargs -n 1 | grep -vF '$' | while read -r path; do
+covers_nothing() { xargs sed -n 's/^# Covers: //p' <"$work/scripts" | tr -s ' ' '\n' | grep -vF '$' | while read -r path; do
 	compgen -G "$path*" >/dev/null || echo "# there is no $path"
 done | grep .; }
 check "which exists" eval '! covers_nothing'
@@ -49,6 +54,7 @@ mkdir -p "$work/top/tests/"{support,live/some}
 cp tests/run.sh "$work/top/tests"
 cp -R tests/support/runner "$work/top/tests/support"
 cd "$work/top" || exit 3
+python3 -m compileall -q tests/support/runner
 unset BUILD
 
 # script NAME NEED COMMANDS
