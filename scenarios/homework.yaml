@@ -58,6 +58,7 @@ phases:
       - stop: {node: controller, as: first}
     settle: true
     for: 20s
+    wait_for_programs: true
     expect:
       - controller_changes: {at_least: 1}
       - quorum: {leader: present, within: 20s}
@@ -89,6 +90,7 @@ phases:
     do:
       - wait: {isr: 2}
     until: {served: event-writer, timeout: 90s}
+    wait_for_programs: true
 
   - name: {en: "5c: two nodes of three", ru: "5c: два узла из трёх"}
     settle: true
@@ -103,6 +105,7 @@ phases:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
+    wait_for_programs: true
 
   - name: {en: "5d: all three nodes", ru: "5d: все три узла"}
     for: 8s

@@ -333,16 +333,12 @@ int admin_ensure_topic(struct cluster *c, const char *name, const struct topic_p
 		       struct err *e)
 {
 	const int64_t timeout_ns = 60 * NS_PER_S;
-	size_t brokers = topology_brokers(cluster_topology(c));
-	struct topic_plan t = {.partitions = 3,
-			       .replication = brokers < 3 ? (int)brokers : 3};
+	struct topic_plan t = *like;
 	bool exists = false;
 	int rc = admin_has_topic(c, name, timeout_ns, &exists, e);
 
 	if (rc < 0 || exists)
 		return rc;
-	if (like)
-		t = *like;
 	t.name = xstrdup(name);
 	rc = admin_create_topics(c, &(struct plan){.topics = &t, .n_topics = 1},
 				 timeout_ns, NULL, e);

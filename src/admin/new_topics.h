@@ -17,7 +17,7 @@
 int admin_create_topics(struct cluster *c, const struct plan *plan, int64_t timeout_ns,
 			const char **out_foreign /* or NULL */, struct err *e);
 
-/* Creates a topic of the user unless it exists, and returns 1 if it did. `like` NULL: 3 partitions with up to 3 replicas. */
+/* Creates a topic of the user unless it exists, and returns 1 if it did. */
 int admin_ensure_topic(struct cluster *c, const char *name, const struct topic_plan *like,
 		       struct err *e);
 /* Lets the brokers create it with their defaults, if they do that, and waits a few seconds for its leaders. */

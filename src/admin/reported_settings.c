@@ -35,7 +35,9 @@ static enum query_result reported_settings_ask(struct node_query *a,
 		if (v.rows[i].value)
 			params_set(q->out, v.rows[i].name, v.rows[i].value,
 				   v.rows[i].source <= last_dynamic ? REPORTED_DYNAMIC
-								    : REPORTED_STATIC);
+				   : v.rows[i].source == CONFIG_OF_DEFAULT
+					   ? REPORTED_DEFAULT
+					   : REPORTED_STATIC);
 	response_release(&describe_configs_response, &v);
 	if (error == KERR_NONE)
 		return QUERY_ANSWERED;

@@ -14,6 +14,8 @@ enum reported_source {
 	REPORTED_STATIC,
 	/* set for the topic, or for nodes in the cluster's metadata */
 	REPORTED_DYNAMIC,
+	/* set nowhere */
+	REPORTED_DEFAULT,
 };
 
 bool admin_node_settings(struct cluster *c, const struct node *n, struct params *out);

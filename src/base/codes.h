@@ -233,6 +233,7 @@ enum code_kind {
 	  "a running container has the data of a service mounted")                           \
 	X(DATA_NOT_COPIED, 564, ENVIRONMENT,                                                 \
 	  "the data of a service is too large or cannot be copied")                          \
+	X(PROGRAM_UNCONNECTED, 565, ENVIRONMENT, "a program does not reach the cluster")     \
 	/* faults */                                                                         \
 	X(PICKED_NOBODY, 601, ENVIRONMENT, "a selector matches no node at this moment")      \
 	X(NOT_KNOWN_YET, 602, ENVIRONMENT,                                                   \

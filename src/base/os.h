@@ -68,6 +68,7 @@ struct os_connection {
 	/* bytes so far, without retransmissions */
 	uint64_t sent, received;
 	bool is_to_loopback;
+	uint16_t peer_port;
 	/* set by os_find_holders(); 0: none */
 	pid_t session;
 };
@@ -77,6 +78,9 @@ struct os_connection *os_connections(size_t *out_len);
 void os_find_holders(pid_t session, struct os_connection *all, size_t len);
 
 /* ---- this machine ---- */
+
+/* "AMD EPYC 7763 64-Core Processor"; NULL: unknown. Caller frees. */
+char *os_cpu_model(void);
 
 /* How long, since its start, some program has waited for a processor. 0: unknown. */
 int64_t os_contended_ns(void);

@@ -156,6 +156,14 @@ int64_t os_memory_kib(void)
 	return second ? strtoll(second, NULL, 10) * (sysconf(_SC_PAGESIZE) / 1024) : 0;
 }
 
+char *os_cpu_model(void)
+{
+	const char *at = strstr(SMALL_FILE_TEXT("/proc/cpuinfo"), "model name\t: ");
+
+	at = at ? strchr(at, ':') + 2 : NULL;
+	return at ? xstrndup(at, strcspn(at, "\n")) : NULL;
+}
+
 /* "some ... total=", in µs (kernel: accounting/psi). */
 int64_t os_contended_ns(void)
 {
@@ -428,6 +436,7 @@ static struct os_connection diag_read_socket(const char *bytes, size_t len)
 				      .sent = info.tcpi_bytes_sent -
 					      info.tcpi_bytes_retrans,
 				      .received = info.tcpi_bytes_received,
+				      .peer_port = ntohs(m.id.idiag_dport),
 				      .is_to_loopback = diag_is_to_loopback(&m)};
 }
 

@@ -196,6 +196,11 @@ int64_t os_contended_ns(void)
 	return 0;
 }
 
+char *os_cpu_model(void)
+{
+	return NULL;
+}
+
 bool os_cpu_time(int64_t *out_used_ns, int64_t *out_idle_ns)
 {
 	*out_used_ns = *out_idle_ns = 0;

@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/strbuf.h"
+#include "base/word_list.h"
 
 #include <ctype.h>
 
@@ -92,4 +93,69 @@ char *server_list_normalise(const char *text)
 			    i ? "," : "", l.items[i].host, l.items[i].port);
 	server_list_release(&l);
 	return strbuf_detach(&out);
+}
+
+bool server_is_local(const struct bootstrap_server *s)
+{
+	return word_list_has("localhost 127.0.0.1 0.0.0.0", s->host);
+}
+
+static bool server_port_is_whole(const char *end)
+{
+	if (*end == '"' || *end == '\'') {
+		end += 1 + strspn(end + 1, " ");
+		return *end != '+' || strchr("\"'", end[1 + strspn(end + 1, " ")]);
+	}
+	return !*end || (!isalpha((unsigned char)*end) && !strchr("{%$@", *end));
+}
+
+/* Kafka's own protocols, as in PLAINTEXT://a:9092, make no URL. */
+static bool server_is_in_url(const char *text, const char *host)
+{
+	size_t n = (size_t)(host - text);
+
+	return (n && host[-1] == '@') || (n > 3 && memcmp(host - 3, "://", 3) == 0 &&
+					  !isupper((unsigned char)host[-4]));
+}
+
+static void server_list_add_once(struct server_list *l, const struct bootstrap_server *s)
+{
+	for (const struct bootstrap_server *b = l->items; b && b < l->items + l->len; b++)
+		if (b->port == s->port && (strcmp(b->host, s->host) == 0 ||
+					   (server_is_local(b) && server_is_local(s))))
+			return;
+	*GROW(l->items, l->len) = *s;
+}
+
+void server_list_find(const char *text, struct server_list *out)
+{
+	for (const char *colon = text; (colon = strchr(colon, ':')); colon++) {
+		struct bootstrap_server s = {0};
+		const char *host = colon;
+		char *end;
+		long port = strtol(colon + 1, &end, 10);
+
+		while (host > text &&
+		       (isalnum((unsigned char)host[-1]) || strchr("._-", host[-1])))
+			host--;
+		host += strspn(host, "-"); /* as in ${BROKERS:-a:9092} */
+		if (!isdigit((unsigned char)colon[1]) || port < SERVER_FIRST_PORT ||
+		    port > UINT16_MAX || host == colon ||
+		    (size_t)(colon - host) >= sizeof(s.host) ||
+		    !server_port_is_whole(end) || server_is_in_url(text, host))
+			continue;
+		memcpy(s.host, host, (size_t)(colon - host));
+		s.port = (int)port;
+		server_list_add_once(out, &s);
+	}
+}
+
+char *server_list_text(const struct server_list *l)
+{
+	struct strbuf text = STRBUF_INIT;
+
+	for (size_t i = 0; i < l->len; i++)
+		strbuf_addf(&text, "%s%s:%d", i ? "," : "", l->items[i].host,
+			    l->items[i].port);
+	return strbuf_detach(&text);
 }

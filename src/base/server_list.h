@@ -27,4 +27,13 @@ void server_list_release(struct server_list *l);
 /* "a:9092,[::1]:9092", which every client reads alike. What is no list is copied. Caller frees. */
 char *server_list_normalise(const char *text);
 
+/* Lower numbers behind a colon are more often times or lines. */
+enum { SERVER_FIRST_PORT = 1024 };
+
+/* Adds each HOST:PORT of any text once, except those of URLs and ports that code completes, as in "localhost:909{i}". */
+void server_list_find(const char *text, struct server_list *out);
+/* "a:9092,b:9092". Caller frees. */
+char *server_list_text(const struct server_list *l);
+bool server_is_local(const struct bootstrap_server *s);
+
 #endif

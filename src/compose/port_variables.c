@@ -1,5 +1,6 @@
 #include "compose/port_variables.h"
 
+#include "base/ids.h"
 #include "base/mem.h"
 #include "compose/port_reservation.h"
 #include "compose/values.h"
@@ -76,20 +77,35 @@ static bool port_variable_is_set(const struct compose *c, const char *name)
 	return value && *value;
 }
 
+/* `given` gets the ports of the variables that are set. With `may_choose`, the others get one that is not among them. */
+struct port_choice {
+	struct ids given;
+	bool may_choose;
+};
+
 static void port_variable_reserve(struct compose *c, const struct ynode *at,
-				  const char *part, size_t len, struct diags *d)
+				  const char *part, size_t len, struct port_choice *how,
+				  struct diags *d)
 {
 	uint16_t wanted;
 	char *name = port_variable(part, len, &wanted);
+	int64_t port;
 
-	if (name && !port_variable_is_set(c, name) &&
-	    port_reservations_choose(c->claims, name, wanted) == 0)
+	if (name && port_variable_is_set(c, name)) {
+		if (value_int(compose_variable(c, name), 1, UINT16_MAX, &port))
+			ids_add_once(&how->given, (int32_t)port);
+	} else if (name && how->may_choose &&
+		   port_reservations_choose(c->claims, name,
+					    ids_has(&how->given, wanted) ? 0 : wanted) ==
+			   0) {
 		diags_report(d, CODE_NO_FREE_PORT, at,
 			     "no port of this machine is free for '%s'", name);
+	}
 	free(name);
 }
 
-static void choose_for_port(struct compose *c, const struct ynode *port, struct diags *d)
+static void choose_for_port(struct compose *c, const struct ynode *port,
+			    struct port_choice *how, struct diags *d)
 {
 	const struct ynode *published = ynode_get(port, "published");
 	const char *part = NULL;
@@ -102,19 +118,29 @@ static void choose_for_port(struct compose *c, const struct ynode *port, struct 
 		len = strlen(part);
 	}
 	if (part)
-		port_variable_reserve(c, published ? published : port, part, len, d);
+		port_variable_reserve(c, published ? published : port, part, len, how, d);
+}
+
+static void choose_for_services(struct compose *c, const struct ynode *services,
+				struct port_choice *how, struct diags *d)
+{
+	yaml_foreach (s, services) {
+		const struct ynode *ports = ynode_get(s->value, "ports");
+
+		yaml_foreach (port, ynode_is_list(ports) ? ports : NULL)
+			choose_for_port(c, port->value, how, d);
+	}
 }
 
 void port_variables_choose(struct compose *c, const struct ynode *root, struct diags *d)
 {
 	const struct ynode *services = ynode_get(root, "services");
+	struct port_choice how = {0};
 
 	if (!ynode_is_map(services))
 		return;
-	yaml_foreach (s, services) {
-		const struct ynode *ports = ynode_get(s->value, "ports");
-
-		yaml_foreach (port, ynode_is_list(ports) ? ports : NULL)
-			choose_for_port(c, port->value, d);
-	}
+	choose_for_services(c, services, &how, d);
+	how.may_choose = true;
+	choose_for_services(c, services, &how, d);
+	ids_release(&how.given);
 }

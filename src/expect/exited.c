@@ -1,4 +1,5 @@
 /* exited - how often a node or another service ended although no action stopped it. */
+#include "analyse/application/subject.h"
 #include "analyse/cluster/exits.h"
 #include "expect/culprits.h"
 #include "expect/evaluation.h"
@@ -48,10 +49,11 @@ static size_t exited_count(const struct evaluation *j, struct message *observed,
 	return n;
 }
 
-/* NULL: there are too many exits also without those that the replacement of Kafka may have caused. */
+/* NULL: there are too many exits also without those that a wrong address or the replacement of Kafka may have caused. */
 static struct caveat *exited_excuse(const struct evaluation *j, double limit)
 {
 	struct message first = MESSAGE_NONE;
+	enum code code = CODE_IMPAIRED;
 	double unexcused = 0;
 
 	for (size_t i = 0; i < j->f->n_exits; i++) {
@@ -59,13 +61,17 @@ static struct caveat *exited_excuse(const struct evaluation *j, double limit)
 
 		if (!exit_is_in_scope(j, &j->f->exits[i]))
 			continue;
-		excuse = service_excuse(j->f, j->f->exits[i].node);
+		excuse = exit_unconnected(j->f, &j->f->exits[i]);
+		if (!excuse.en)
+			excuse = service_excuse(j->f, j->f->exits[i].node);
+		else if (!first.en)
+			code = CODE_NO_TRAFFIC;
 		unexcused += !excuse.en;
 		if (!first.en)
 			first = excuse;
 	}
 	if (first.en && unexcused <= limit)
-		return caveat_new(CODE_IMPAIRED, first);
+		return caveat_new(code, first);
 	return NULL;
 }
 

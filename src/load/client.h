@@ -143,6 +143,8 @@ struct client {
 	atomic_bool has_died;
 	/* programs: the session of its processes; 0: it does not run */
 	atomic_int session;
+	/* programs: its first line about a bootstrap server that it has not reached; NULL: none */
+	_Atomic(char *) bootstrap_failure;
 	/* programs, requests: why it has died; written before `has_died` is set */
 	struct err end;
 	/* consumers: number of records that are not of this run */

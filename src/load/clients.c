@@ -202,6 +202,14 @@ int load_program_session(const struct load *l, const char *name)
 	return 0;
 }
 
+const char *load_bootstrap_failure(const struct load *l, const char *name)
+{
+	for (size_t i = l->len; i < l->len + l->n_programs; i++)
+		if (strcmp(l->running[i].plan->name, name) == 0)
+			return atomic_load(&l->running[i].clients[0]->bootstrap_failure);
+	return NULL;
+}
+
 bool load_runs_program_without_role(const struct load *l)
 {
 	for (size_t i = l->len; i < l->len + l->n_programs; i++)

@@ -116,6 +116,9 @@ int load_check_programs(const struct load *load, struct err *e);
 /* The session of the processes of this program; 0: it does not run on this machine. */
 int load_program_session(const struct load *load, const char *name);
 
+/* Its first line that line_is_bootstrap_failure() accepts, borrowed until load_stop(); NULL: none. */
+const char *load_bootstrap_failure(const struct load *load, const char *name);
+
 /* Does one run that is stopped with the producers although it may be a consumer? */
 bool load_runs_program_without_role(const struct load *load);
 

@@ -122,6 +122,8 @@
 	X(APP_BUFFERED_NO_IDS, "which only ids can show (--arrives topic:NAME)", "что покажут только идентификаторы (--arrives topic:NAME)") \
 	X(APP_BUFFERED_NOT_KILLED, "and the application was not killed in that state", "а в этом состоянии приложение не завершали") \
 	X(APP_CRASH, "crash at an error of Kafka: {0}", "падение при ошибке Kafka: {0}") \
+	X(APP_NEVER_CONNECTED, "{0} never reached the cluster: it tried {1}, but the brokers were at {2}", \
+	  "программа {0} не подключилась к кластеру: она обращалась к {1}, а адреса брокеров — {2}") \
 	X(APP_CRASH_DURING, "crash during a fault: {0}", "падение во время отказа: {0}") \
 	X(APP_EXIT_ON_REPLACED, "this may not happen with the file's own Kafka; if a topic was missing, create it before the start", \
 	  "с Kafka из файла этого может не быть; если не было топика, создайте его до запуска") \

@@ -45,7 +45,10 @@ static const struct {
 	{"interrupted: the cluster was removed from outside",
 	 "прервана: кластер удалён извне"},
 	/* the environment of a run */
+	{"system", "система"},
 	{"kernel", "ядро"},
+	{"cpu model", "процессор"},
+	{"kafka version", "версия Kafka"},
 	{"cpus", "процессоров"},
 	{"memory_mib", "память, МиБ"},
 	{"image", "образ"},

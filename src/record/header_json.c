@@ -388,6 +388,7 @@ static const struct json_member header_rows[] = {
 	MEMBER(UINT32, struct run_header, run_id),
 	MEMBER(WALL, struct run_header, wall_start_ns),
 	MEMBER_OPTIONAL(INT32, struct run_header, repeats),
+	MEMBER_OPTIONAL(TEXT, struct run_header, language),
 	MEMBER(PARAMS, struct run_header, environment),
 	MEMBER(PARAMS, struct run_header, client_defaults),
 	PART_OF("topology", struct run_header, topology, &topology_layout),

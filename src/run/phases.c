@@ -285,7 +285,7 @@ static int phase_wait_end(struct running_scenario *r, const struct phase_plan *p
 		*why = !ph->is_interruptible && phase_is_ended_by_signal(r)
 			       ? FACT_CUT_SHORT
 			       : FACT_TIME;
-		return rc;
+		return rc < 0 ? -1 : running_await_programs(r, ph, deadline, e);
 	}
 	load_watch_served(r->load);
 	running_begin_traffic_wait(r);
@@ -297,7 +297,9 @@ static int phase_wait_end(struct running_scenario *r, const struct phase_plan *p
 	/* The actions may have used up the time, and their effect has yet to be asked for. */
 	if (ph->n_actions && deadline < clock_now(&r->clock))
 		deadline = clock_now(&r->clock) + ANSWERS_NS;
-	return phase_wait_condition(r, ph, deadline, why, e);
+	if (phase_wait_condition(r, ph, deadline, why, e) < 0)
+		return -1;
+	return *why == FACT_UNTIL ? running_await_programs(r, ph, deadline, e) : 0;
 }
 
 static void phase_record_begin(struct running_scenario *r, int phase)
@@ -465,6 +467,9 @@ int running_phases(struct running_scenario *r, struct err *e)
 	r->has_timed = true;
 	for (int i = 0; rc == 0 && !running_ends_early(r) && i < n; i++) {
 		rc = running_raise_later_topics(r, i, e);
+		if (rc == 0 && i > 0 && plan_is_baseline(r->plan, i - 1))
+			rc = running_check_reach(r, false, e);
+		running_note_working(r, i);
 		if (rc == 0 && phase_leave_out(r, i))
 			continue;
 		if (rc == 0)

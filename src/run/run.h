@@ -70,7 +70,8 @@ struct run_opts {
 	bool (*may_go_on)(bool is_new);
 	/* of an external cluster, for the watchdog */
 	struct credentials_place credentials;
-	int repeats; /* number of attempts before this one */
+	const char *language; /* for the header; or NULL */
+	int repeats;          /* number of attempts before this one */
 	/* Set if a signal came, also if it was too late to end the run early; may be NULL. */
 	bool *out_signalled;
 };

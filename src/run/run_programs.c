@@ -2,8 +2,10 @@
 #include "run/running.h"
 
 #include "admin/new_topics.h"
+#include "admin/reported_settings.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/str.h"
 #include "base/utf8.h"
 #include "model/plan/program.h"
 #include "model/run/client_habits.h"
@@ -42,28 +44,56 @@ int running_start_watch(struct running_scenario *r, struct err *e)
 
 /* ---- before the first phase ---- */
 
+/* `num.partitions`, if the brokers set it; else 0. */
+static int brokers_default_partitions(struct running_scenario *r)
+{
+	const struct topology *t = r->topology;
+	struct params all = {0};
+	const struct param *set;
+	int64_t n = 0;
+
+	for (size_t i = 0; i < t->len && !all.len; i++)
+		if (t->nodes[i].roles & ROLE_BROKER)
+			(void)admin_node_settings(r->cluster, &t->nodes[i], &all);
+	set = params_get(&all, "num.partitions");
+	if (!set || set->num == REPORTED_DEFAULT || !str_to_int(set->text, &n))
+		n = 0;
+	params_release(&all);
+	return n > 0 && n <= INT32_MAX ? (int)n : 0;
+}
+
 static int program_topic_create(struct running_scenario *r, const char *name,
 				struct err *e)
 {
 	const struct plan *plan = r->plan;
 	char *renamed = xasprintf("%s%s", plan->prefix ? plan->prefix : "", name);
 	const struct topic_plan *like = plan_topic(plan, renamed);
-	struct topic_plan usual = {.partitions = 3};
-	int rc;
+	size_t brokers = topology_brokers(r->topology);
+	struct topic_plan t = {.partitions = 3,
+			       .replication = brokers < 3 ? (int)brokers : 3};
+	int rc, usual;
 
-	if (!like && plan->n_topics) {
+	if (like) {
+		t = *like;
+	} else if (plan->n_topics) {
 		const char *least = params_text(&plan->topics[0].config,
 						"min.insync.replicas", NULL);
 
-		usual.replication = plan->topics[0].replication;
+		t.replication = plan->topics[0].replication;
 		if (least)
-			params_set(&usual.config, "min.insync.replicas", least, 0);
-		like = &usual;
+			params_set(&t.config, "min.insync.replicas", least, 0);
 	}
-	rc = admin_ensure_topic(r->cluster, name, like, e);
+	/* A scenario's single partition is there to give kchaos' own clients one leader. */
+	if ((!like || (like->partitions == 1 && !like->placement)) &&
+	    (usual = brokers_default_partitions(r)))
+		t.partitions = usual;
+	rc = admin_ensure_topic(r->cluster, name, &t, e);
 	if (rc > 0)
-		running_stage(r, "created topic '%s' for your programs", name);
-	params_release(&usual.config);
+		running_stage(r,
+			      "created topic '%s' with %d partition%s for your programs",
+			      name, t.partitions, t.partitions == 1 ? "" : "s");
+	if (!like)
+		params_release(&t.config);
 	free(renamed);
 	return rc;
 }
@@ -276,7 +306,9 @@ void running_stop_watch(struct running_scenario *r)
 	offset_watch_stop(r->offsets);
 	r->offsets = NULL;
 	watched_free(r->watched_before);
-	r->watched_before = NULL;
+	watched_free(r->watched_at_start);
+	watched_free(r->watched_at_fault);
+	r->watched_before = r->watched_at_start = r->watched_at_fault = NULL;
 }
 
 int running_stop_programs(struct running_scenario *r, struct err *e)

@@ -70,6 +70,8 @@ struct running_scenario {
 	/* the user's groups and topics, and their state when the current wait began */
 	struct offset_watch *offsets;
 	struct watched *watched_before;
+	/* program_wait.c: the same before the first phase and before the first fault; or NULL */
+	struct watched *watched_at_start, *watched_at_fault;
 	struct client_waits client_waits;
 	struct service_watch services;
 	/* of second instances, as the other services; or NULL. Written by one action at a time. */
@@ -277,6 +279,21 @@ int running_stop_producers(struct running_scenario *r, struct err *e);
 int running_await_groups(struct running_scenario *r, struct err *e);
 int running_stop_programs(struct running_scenario *r, struct err *e);
 void running_stop_watch(struct running_scenario *r);
+
+/* program_reach.c: fails if a program was seen to look for Kafka where the cluster is not. With `may_wait`, it waits for the
+ * first attempt of a program whose text names only such addresses. */
+int running_check_reach(struct running_scenario *r, bool may_wait, struct err *e);
+
+/* program_wait.c: before each phase, and when it would end. `deadline_ns` is that of its `until`. */
+void running_note_working(struct running_scenario *r, int phase);
+int running_await_programs(struct running_scenario *r, const struct phase_plan *ph,
+			   int64_t deadline_ns, struct err *e);
+
+/* ---- environment.c: for the header ---- */
+
+void running_describe_machine(struct running_scenario *r);
+/* When the nodes have started. */
+int running_describe_version(struct running_scenario *r, struct err *e);
 
 /* ---- replicas.c ---- */
 

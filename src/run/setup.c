@@ -19,8 +19,6 @@
 #include "run/services.h"
 
 #include <inttypes.h>
-#include <sys/utsname.h>
-#include <unistd.h>
 
 #define READY_NS    (120 * NS_PER_S)
 #define TOPICS_NS   (60 * NS_PER_S)
@@ -28,24 +26,6 @@
 #define WARM_NS     (60 * NS_PER_S)
 #define START_NS \
 	(150 * NS_PER_S) /* instead, if the scenario waits for an application's start */
-
-static void describe_host(struct params *env)
-{
-	struct utsname u;
-	char number[32];
-
-	if (uname(&u) == 0) {
-		char *kernel = xasprintf("%s %s %s", u.sysname, u.release, u.machine);
-
-		params_set(env, "kernel", kernel, 0);
-		free(kernel);
-	}
-	(void)snprintf(number, sizeof(number), "%ld", sysconf(_SC_NPROCESSORS_ONLN));
-	params_set(env, "cpus", number, sysconf(_SC_NPROCESSORS_ONLN));
-	(void)snprintf(number, sizeof(number), "%ld",
-		       sysconf(_SC_PHYS_PAGES) / 1024 * (sysconf(_SC_PAGESIZE) / 1024));
-	params_set(env, "memory_mib", number, 0);
-}
 
 /* The header borrows plan and topology for writing: they are not released through it. */
 int running_write_header(struct running_scenario *r, struct err *e)
@@ -367,7 +347,7 @@ static void setup_remark_leaders(struct running_scenario *r)
 	view_release(&view);
 }
 
-int running_setup(struct running_scenario *r, struct err *e)
+static int setup_all(struct running_scenario *r, struct err *e)
 {
 	r->header.format = RUN_FORMAT;
 	r->header.kchaos = xstrdup(KCHAOS_VERSION);
@@ -376,7 +356,8 @@ int running_setup(struct running_scenario *r, struct err *e)
 	r->header.repeats = r->opts->repeats;
 	r->header.wall_start_ns = r->clock.wall_start_ns;
 	replacement_copy(&r->header.replacement, &r->topology->replacement);
-	describe_host(&r->header.environment);
+	r->header.language = xstrdup_or_null(r->opts->language);
+	running_describe_machine(r);
 	cluster_describe(r->cluster, &r->header.environment);
 	load_describe(r->plan, &r->header.environment, &r->header.client_defaults);
 	if (open_record(r, e) < 0 || open_journal(r, e) < 0 ||
@@ -391,11 +372,12 @@ int running_setup(struct running_scenario *r, struct err *e)
 			r,
 			"the cluster is too small to survive the loss of a node; no load, no faults");
 		snapshots_take(r->snapshots, 0);
-		return 0;
+		return running_describe_version(r, e);
 	}
 	load_begin(r->load, clock_now(&r->clock) + 50 * NS_PER_MS);
 	running_milestone(r, "loaded");
 	if (running_await_watched(r, e) < 0 || running_await_settling(r, e) < 0 ||
+	    running_describe_version(r, e) < 0 || running_check_reach(r, true, e) < 0 ||
 	    load_check_programs(r->load, e) < 0)
 		return -1;
 	setup_remark_groups(r);
@@ -405,4 +387,17 @@ int running_setup(struct running_scenario *r, struct err *e)
 	if (running_begin_in_sync(r, e) < 0 || running_open_user_data(r, e) < 0)
 		return -1;
 	return running_begin_health(r, e);
+}
+
+int running_setup(struct running_scenario *r, struct err *e)
+{
+	struct err unreached = {0};
+
+	if (setup_all(r, e) == 0)
+		return 0;
+	/* A wrong address is the better explanation of a program's end. */
+	if (e->code == CODE_PROGRAM_ENDED && r->load &&
+	    running_check_reach(r, false, &unreached) < 0)
+		*e = unreached;
+	return -1;
 }

@@ -240,6 +240,7 @@ static void read_phase(struct build *b, const struct ynode *list, size_t i)
 	if (ph->is_interruptible && !ph->for_ns)
 		diags_report(b->diags, CODE_WRONG_SHAPE, ynode_key(map, "interruptible"),
 			     "'interruptible' is for a phase with 'for'");
+	ph->waits_for_programs = params_num(&p, "wait_for_programs", 0) != 0;
 	ph->is_optional = params_num(&p, "optional", 0) != 0;
 	ph->settles = params_num(&p, "settle", 0) != 0;
 	phase_read_texts(b, list, i, ph);

@@ -51,6 +51,15 @@ static void read_program_start(struct build *b, const struct ynode *map,
 			text_list_add(&w->own_topics, e->value->text);
 }
 
+static void read_program_servers(struct workload_plan *w)
+{
+	struct script_source source;
+
+	script_source_read(&source, w->target, w->dir);
+	text_list_copy(&w->named_servers, &source.servers);
+	script_source_release(&source);
+}
+
 void read_program_workload(struct build *b, const struct yentry *e, const char *what)
 {
 	const char *key = ynode_key(e->value, "service") ? "service" : "program";
@@ -70,6 +79,8 @@ void read_program_workload(struct build *b, const struct yentry *e, const char *
 							 : PROGRAM_ROLE_UNKNOWN;
 	read_program_dir(b, e->value, &p, &w);
 	read_program_start(b, e->value, &p, &w);
+	if (!b->src->trust_files && !program_is_service(&w))
+		read_program_servers(&w);
 	if (is_read && !w.target[strspn(w.target, " \t\n")])
 		diags_report(b->diags, CODE_WRONG_VALUE, ynode_get(e->value, key),
 			     "'%s' is empty", key);

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
+#include "scenario/script_servers.h"
 
 #include <ctype.h>
 
@@ -45,31 +46,35 @@ static void script_find_all(const char *text, const char *pattern, struct text_l
 	regfree(&re);
 }
 
-/* Other ports, such as a database's, are none of Kafka's by their looks. */
-static void script_find_ports(const char *text, struct ids *out)
+/* Its addresses are those of a container, or of another machine. */
+static bool command_runs_elsewhere(const char *command)
 {
-	struct text_list ports = {0};
-	int64_t port;
+	struct text_list tools = {0};
+	bool does;
 
-	script_find_all(text, "(localhost|127[.]0[.]0[.]1):([1-5]?9[0-9]9[0-9])[^0-9]",
-			&ports);
-	for (size_t i = 0; !strstr(text, "KCHAOS_BOOTSTRAP") && i < ports.len; i++)
-		if (str_to_int(ports.items[i], &port))
-			ids_add_once(out, (int32_t)port);
-	text_list_release(&ports);
+	script_find_all(command, "(^|[ ;&|(])(docker|docker-compose|podman|kubectl|ssh) ",
+			&tools);
+	does = tools.len > 0;
+	text_list_release(&tools);
+	return does;
 }
 
-void script_source_scan(struct script_source *out, const char *text)
+void script_source_scan(struct script_source *out, const char *command, const char *text)
 {
 	for (size_t i = 0; i < ARRAY_LEN(topic_patterns); i++)
 		script_find_all(text, topic_patterns[i], &out->topics);
 	out->creates_topics |= strstr(text, "NewTopic") ||
 			       str_mentions(text, "createTopics");
-	script_find_ports(text, &out->ports);
+	if (!command_runs_elsewhere(command))
+		script_find_servers(out, command, text);
 	script_find_all(
 		text,
 		"env(iron)?([.]get)?[.([][\"']?([a-z_]{0,20}bootstrap[a-z_]{0,10}|[a-z_]{0,20}brokers|kafka_servers)",
 		&out->variables);
+	/* A list of brokers fits neither the variable for a port nor that for its host. */
+	for (size_t i = 0; i < out->variables.len; i++)
+		if (str_mentions(out->variables.items[i], "port"))
+			text_list_release(&out->variables);
 }
 
 static enum program_role script_role(const char *text, const char *producer,
@@ -159,7 +164,7 @@ void script_source_read(struct script_source *out, const char *command, const ch
 		free(path);
 	}
 	script_find_all(command, "(--topic |topic=)" TOPIC_NAME, &out->topics);
-	script_source_scan(out, strbuf_text(&all));
+	script_source_scan(out, command, strbuf_text(&all));
 	if (out->role == PROGRAM_ROLE_UNKNOWN)
 		out->role = script_role(command, "produce", "consume");
 	strbuf_release(&all);
@@ -171,7 +176,8 @@ void script_source_release(struct script_source *s)
 {
 	free(s->file);
 	text_list_release(&s->topics);
-	ids_release(&s->ports);
+	text_list_release(&s->servers);
+	ids_release(&s->other_ports);
 	text_list_release(&s->variables);
 }
 

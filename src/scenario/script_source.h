@@ -16,8 +16,10 @@ struct script_source {
 	enum program_role role;
 	struct text_list topics;
 	bool creates_topics;
-	/* of brokers on this machine; empty if it reads $KCHAOS_BOOTSTRAP */
-	struct ids ports;
+	/* its bootstrap servers, as "host:port"; empty if it reads $KCHAOS_BOOTSTRAP, or runs elsewhere */
+	struct text_list servers;
+	/* If it has none: the ports of this machine that it names for an unknown use. */
+	struct ids other_ports;
 	/* of the environment, from which it reads its brokers */
 	struct text_list variables;
 };
@@ -29,8 +31,8 @@ int script_check_present(const char *command, struct err *e);
 char *script_hide_secrets(const char *command);
 /* May a workload have this name of a file? Takes NULL. */
 bool script_names_workload(const char *file);
-/* Adds what one text says. */
-void script_source_scan(struct script_source *out, const char *text);
+/* Adds what the text of a command's scripts says. */
+void script_source_scan(struct script_source *out, const char *command, const char *text);
 void script_source_release(struct script_source *s);
 
 #endif

@@ -348,7 +348,7 @@ const struct field program_fields[] = {
 	{"terminal", FIELD_BOOL, 0, "false", NULL,
 	 "true: the program writes to a terminal, so that it does not hold its output back"},
 	{"topics", FIELD_LIST, 0, NULL, NULL,
-	 "topics that are created for it unless they exist: like the scenario's topic of that name, or else with 3 partitions and the replicas of the first one"},
+	 "topics that are created for it unless they exist"},
 	FIELD_END,
 };
 
@@ -389,6 +389,8 @@ const struct field phase_fields[] = {
 	 "instead of a duration: condition that ends the phase after its actions"},
 	{"settle", FIELD_BOOL, 0, "false", NULL,
 	 "true: the phase also waits until a failover is over, and the time of its actions is not deducted from `for` or the timeout"},
+	{"wait_for_programs", FIELD_BOOL, 0, "false", NULL,
+	 "true: the phase also waits until your programs work again"},
 	{"interruptible", FIELD_BOOL, 0, "false", NULL,
 	 "true: Ctrl-C ends the wait of `for`, and the run goes on"},
 	{"optional", FIELD_BOOL, 0, "false", NULL,

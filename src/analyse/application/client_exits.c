@@ -3,9 +3,11 @@
 
 #include "analyse/application/acceptance.h"
 #include "analyse/application/poisoned.h"
+#include "analyse/application/subject.h"
 #include "analyse/cluster/exits.h"
 #include "base/str.h"
 #include "model/plan/action.h"
+#include "model/run/bootstrap_failure.h"
 
 /* A stack trace does not count, because it passes through the client whatever has failed. Its lines are indented, except
  * those after Go's "panic: ". */
@@ -18,6 +20,37 @@ bool exit_mentions_kafka(const struct exit_finding *x)
 		does |= x->log.items[i][0] != ' ' &&
 			str_mentions(x->log.items[i], "kafka");
 	return does;
+}
+
+/* An address that kchaos does not know may still be a broker's, so the brokers must have seen nothing of the user's. */
+static char *exit_foreign_addresses(const struct findings *f,
+				    const struct exit_finding *x)
+{
+	char *tried = NULL;
+
+	if (!x->program || !findings_lack_traffic(f))
+		return NULL;
+	for (struct subject s = {0}; subject_next_watched(f, &s);)
+		if (s.is_active)
+			return NULL;
+	for (size_t i = 0; !tried && i < x->log.len; i++)
+		tried = bootstrap_failure_addresses(&f->run->header.topology,
+						    x->log.items[i]);
+	return tried;
+}
+
+struct message exit_unconnected(const struct findings *f, const struct exit_finding *x)
+{
+	char *tried = exit_foreign_addresses(f, x), *brokers;
+	struct message m;
+
+	if (!tried)
+		return MESSAGE_NONE;
+	brokers = topology_bootstrap(&f->run->header.topology);
+	m = MESSAGE(APP_NEVER_CONNECTED, x->program, tried, brokers);
+	free(brokers);
+	free(tried);
+	return m;
 }
 
 static bool exit_is_during(const struct findings *f, const struct exit_finding *x,
@@ -46,6 +79,16 @@ struct exit_case {
 static bool exit_is_early(const struct exit_case *x)
 {
 	return x->exit->at_ns < x->f->first_fault_ns;
+}
+
+/* The program never reached the cluster, so its end says nothing about how it handles errors. */
+static bool exit_is_of_wrong_address(const struct exit_case *x)
+{
+	char *tried = exit_foreign_addresses(x->f, x->exit);
+	bool is = tried != NULL;
+
+	free(tried);
+	return is;
 }
 
 /* A signal that kchaos did not send has ended the process, such as that of the user's `docker kill`. */
@@ -90,6 +133,8 @@ static const struct exit_rule {
 	/* as in struct client_problem */
 	bool is_risk, is_outside_kafka;
 } exit_rules[] = {
+	{RULE(exit_is_of_wrong_address, "unknown-port"), PROBLEM_EXIT, MSG_COUNT,
+	 .is_risk = true},
 	{RULE(exit_is_early, "planted-clients, edited"), PROBLEM_EXIT, MSG_COUNT},
 	{RULE(exit_is_from_outside, "planted-clients, edited"), PROBLEM_EXIT, MSG_COUNT},
 	{RULE(exit_is_restart_after_refusal, "design-outbox, edited"), PROBLEM_CRASH,
@@ -122,7 +167,9 @@ static void client_add_exit(const struct findings *f, struct application_client 
 				   message_when(f, end->at_ns));
 	struct client_problem *p;
 
-	if (end->cause)
+	if (row->holds == exit_is_of_wrong_address)
+		message_append(&m, "; ", exit_unconnected(f, end));
+	else if (end->cause)
 		message_append(&m, "; ", MESSAGE(EXIT_CAUSE, end->cause));
 	if (exit_is_early(&x) && exit_mentions_kafka(end) &&
 	    f->run->header.replacement.nodes)

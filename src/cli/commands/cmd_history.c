@@ -45,7 +45,10 @@ static size_t histories_print(const struct cli *cli, const struct findings *f,
 	if (all.len && cli->count[OPTION_JSON])
 		histories_json(f, &all, &out);
 	else if (all.len)
-		histories_text(f, &all, lang, &out);
+		histories_text(f, &all,
+			       cli->value[OPTION_LANG] ? lang
+						       : format_run_lang(&f->run->header),
+			       &out);
 	cli_print(&out);
 	for (size_t i = 0; i < all.len; i++)
 		history_release(&all.at[i]);

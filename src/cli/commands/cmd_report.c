@@ -21,6 +21,8 @@ static int cmd_report_write(const struct cli *cli, const struct loaded_run *runs
 
 	if (!format || format_lang(cli->value[OPTION_LANG], &t.lang, e) < 0)
 		return -1;
+	if (!cli->value[OPTION_LANG])
+		t.lang = format_run_lang(&runs->run.header);
 	return format_write_report(format, &t, e);
 }
 

@@ -63,6 +63,7 @@ static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attem
 				.watchdog = a->watchdog,
 				.credentials = external_credentials_place(cli, &o->plan),
 				.repeats = a->repeats,
+				.language = cli->value[OPTION_LANG],
 				.prompt = step_prompt,
 				.prompt_arg = o->compose,
 				.may_go_on = cli->count[OPTION_STEP] ? step_may_go_on

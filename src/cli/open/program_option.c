@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "cli/open/program_addresses.h"
 #include "compose/service.h"
 #include "model/run/ledger.h"
 #include "model/run/watched.h"
@@ -15,62 +16,6 @@ void option_lines_release(struct option_lines *l)
 	strbuf_release(&l->top);
 	strbuf_release(&l->cluster);
 	strbuf_release(&l->workloads);
-}
-
-/* ---- addresses ---- */
-
-static bool compose_publishes_any(const struct compose *c, const struct ids *ports)
-{
-	for (size_t i = 0; i < c->n_services; i++)
-		for (size_t k = 0; k < c->services[i].spec.n_ports; k++)
-			if (ids_has(ports, c->services[i].spec.ports[k].host_port))
-				return true;
-	return false;
-}
-
-/* Keeps the variables that the run has to set. With a variable, the ports in a script are only defaults. */
-static void program_choose_variables(const struct compose *c, const char *command,
-				     struct script_source *s)
-{
-	struct text_list read = s->variables;
-
-	s->variables = (struct text_list){0};
-	for (size_t i = 0; c && !compose_publishes_any(c, &s->ports) && i < read.len;
-	     i++) {
-		if (!environment_get(read.items[i]) && !strstr(command, read.items[i]) &&
-		    !str_starts(read.items[i], "KCHAOS_"))
-			text_list_add(&s->variables, read.items[i]);
-		s->ports.len = 0;
-	}
-	text_list_release(&read);
-}
-
-/* The shipped Compose files have a variable for each broker's port. */
-static void program_add_ports(const struct compose *c, const struct script_source *all,
-			      size_t n, struct strbuf *out, struct diags *d)
-{
-	struct ids ports = {0};
-	int32_t missed = 0;
-
-	for (size_t i = 0; i < n; i++) {
-		if (all[i].ports.len && !compose_publishes_any(c, &all[i].ports))
-			missed = all[i].ports.id[0];
-		for (size_t k = 0; k < all[i].ports.len; k++)
-			ids_add_once(&ports, all[i].ports.id[k]);
-	}
-	if (missed && !strstr(c->doc.source.text, "${KAFKA1_PORT")) {
-		diags_report(
-			d, CODE_PROGRAM_ADDRESS, NULL,
-			"a program names localhost:%d, which '%s' does not publish: it may not reach this cluster",
-			missed, c->doc.source.path);
-	} else if (missed) {
-		for (size_t i = 0; i < ports.len && i < topology_brokers(&c->topology);
-		     i++)
-			strbuf_addf(out, "%sKAFKA%zu_PORT: %d",
-				    i ? ", " : "  variables: {", i + 1, ports.id[i]);
-		strbuf_addstr(out, "}    # as in your programs\n");
-	}
-	ids_release(&ports);
 }
 
 /* ---- topics ---- */
@@ -192,7 +137,7 @@ int program_option_lines(const struct cli *cli, const struct plan *plan,
 	}
 	program_choose_topics(cli, c, all);
 	if (c)
-		program_add_ports(c, all, cli->programs.len, &out->cluster, d);
+		program_add_ports(plan, c, all, cli->programs.len, &out->cluster, d);
 	for (size_t i = 0; i < cli->programs.len; i++) {
 		program_add_workload(program_take_name(plan, all[i].file, &names),
 				     cli->programs.items[i], dir, &all[i],

@@ -152,7 +152,8 @@ int format_files(const struct loaded_run *run, struct strbuf *out, struct err *e
 	int rc = 0;
 
 	for (const struct format *f = formats; rc == 0 && f->name; f++) {
-		struct report_request t = {.runs = run, .len = 1};
+		struct report_request t = {
+			.runs = run, .len = 1, .lang = format_run_lang(&run->run.header)};
 		char *path;
 
 		if (!f->file)
@@ -173,4 +174,9 @@ int format_lang(const char *name, enum lang *out, struct err *e)
 		return err_set(e, CODE_WORD_UNKNOWN,
 			       "there is no language '%s': en or ru", name);
 	return 0;
+}
+
+enum lang format_run_lang(const struct run_header *h)
+{
+	return h->language && strcmp(h->language, "ru") == 0 ? LANG_RU : LANG_EN;
 }

@@ -33,4 +33,7 @@ int format_files(const struct loaded_run *run, struct strbuf *out, struct err *e
 /* "en" or "ru"; NULL is English. */
 int format_lang(const char *name, enum lang *out, struct err *e);
 
+/* That of a run's reports, unless --lang says otherwise. */
+enum lang format_run_lang(const struct run_header *h);
+
 #endif

@@ -19,16 +19,11 @@ int run_document_check(const struct cli *cli, struct err *e)
 {
 	enum lang lang;
 
-	if (run_document_is_wanted(cli))
-		return format_lang(cli->value[OPTION_LANG], &lang, e) < 0
-			       ? -1
-			       : converter_check(
-					 format_of_file(cli->value[OPTION_OUT])->name, e);
-	if (cli->count[OPTION_LANG])
-		return err_set(
-			e, CODE_OPTIONS_TOGETHER,
-			"'--lang' is the language of the write-up: add '-o report.md', or .pdf or .docx");
-	return 0;
+	if (format_lang(cli->value[OPTION_LANG], &lang, e) < 0)
+		return -1;
+	return run_document_is_wanted(cli)
+		       ? converter_check(format_of_file(cli->value[OPTION_OUT])->name, e)
+		       : 0;
 }
 
 int run_document_write(const struct cli *cli, const char *dir, struct err *e)

@@ -82,7 +82,7 @@ struct cli series_single_cli(const struct cli *cli, const struct text_list *sets
 	struct cli run = *cli;
 
 	run.count[OPTION_VARY] = run.count[OPTION_REPEAT] = run.count[OPTION_TRY_FIXES] =
-		run.count[OPTION_LANG] = 0;
+		0;
 	run.after_run = NULL;
 	run.sets = (struct text_list){0};
 	text_list_copy(&run.sets, &cli->sets);

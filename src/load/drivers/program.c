@@ -12,6 +12,7 @@
 #include "load/drivers/program_process.h"
 #include "model/cluster/command_environment.h"
 #include "model/kafka/log_cause.h"
+#include "model/run/bootstrap_failure.h"
 #include "record/service_log.h"
 
 #include <signal.h>
@@ -36,6 +37,8 @@ static void program_on_line(void *arg, const char *line)
 	struct user_program *p = c->data;
 
 	service_log_add(p->log, control_now(c->control), false, line);
+	if (!atomic_load(&c->bootstrap_failure) && line_is_bootstrap_failure(line))
+		atomic_store(&c->bootstrap_failure, secret_mask_output(line));
 	if (p->tail.len > PROGRAM_TAIL_BYTES && *line != ' ' && *line != '\t' && *line)
 		strbuf_clear(&p->tail);
 	if (p->tail.len <= 2 * (size_t)PROGRAM_TAIL_BYTES)
@@ -203,6 +206,7 @@ static void program_release(struct client *c)
 
 	if (p->process)
 		(void)program_remove(c);
+	free(atomic_exchange(&c->bootstrap_failure, NULL));
 	service_log_free(p->log);
 	command_environment_free(p->env);
 	strbuf_release(&p->tail);

@@ -126,3 +126,17 @@ bool log_line_is_exception(const char *line)
 	free(name);
 	return is || str_starts(line, "Unhandled exception");
 }
+
+char *log_kafka_version(const char *log)
+{
+	static const char key[] = "Kafka version: ";
+	enum { VERSION_CHARS = 40 };
+	const char *last = NULL;
+	size_t n;
+
+	while ((log = strstr(log, key)))
+		last = log += strlen(key);
+	n = last ? strspn(last, "0123456789.-abcdefghijklmnopqrstuvwxyz") : 0;
+	return n && n < VERSION_CHARS && *last >= '0' && *last <= '9' ? xstrndup(last, n)
+								      : NULL;
+}

@@ -18,4 +18,7 @@ char *log_line_field(const char *line, const char *const *keys);
 /* "java.io.IOException: ...", "TypeError: ...", "Exception in thread ..." */
 bool log_line_is_exception(const char *line);
 
+/* The version that a node has logged at its last start: "4.3.1", "7.6.0-ccs". NULL: none. Caller frees. */
+char *log_kafka_version(const char *log);
+
 #endif

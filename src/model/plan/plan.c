@@ -35,6 +35,7 @@ static void workload_release(struct workload_plan *w)
 	free(w->value_file);
 	free(w->dir);
 	text_list_release(&w->own_topics);
+	text_list_release(&w->named_servers);
 	free(w->source);
 	free(w->target);
 	free(w->method);

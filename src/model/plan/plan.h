@@ -207,6 +207,8 @@ struct workload_plan {
 	/* The keys `rerun`, `terminal` and `topics`; not recorded. */
 	bool is_rerun, has_terminal;
 	struct text_list own_topics;
+	/* the bootstrap servers that its text names, as "host:port"; not recorded */
+	struct text_list named_servers;
 
 	/* requests (`ask`); `partition` -1: to all partitions in turn */
 	enum operation ask;
@@ -301,6 +303,8 @@ struct phase_plan {
 	bool is_optional;
 	/* Ctrl-C ends it, and not the run. Not recorded. */
 	bool is_interruptible;
+	/* It lasts until the programs of the user work again. Not recorded. */
+	bool waits_for_programs;
 	/* It lasts until the cluster has settled, and its times count from the end of its actions. */
 	bool settles;
 	int64_t for_ns;

@@ -54,6 +54,8 @@
 	  "у координатора группы {group} одна реплика, на {node}; пока {node} не работает, нельзя войти в группу и зафиксировать смещения") \
 	X(LEADS_NOTHING, "leads_nothing", "{node} leads no partition of this run, so its clients are not measured", \
 	  "{node} не лидер ни одной партиции прогона, поэтому его клиенты не измеряются") \
+	X(PROGRAM_NOT_BACK, "program_not_back", "phase '{phase}' waited for your programs, but {name} had not gone on after {after}; the run went on", \
+	  "фаза «{phase}» ждала ваших программ, но работа с {name} не возобновилась за {after}; прогон продолжен") \
 	X(COLD_START, "cold_start", "{service} ended during the start, and is started again; its log says: {line}", \
 	  "{service} завершился при запуске и запущен снова; в его логе: {line}") \
 	X(EARLY_COLD_START, "early_cold_start", "{service} ended during the start, and is started again", \

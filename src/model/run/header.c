@@ -6,6 +6,7 @@ void run_header_release(struct run_header *h)
 {
 	free(h->kchaos);
 	free(h->build);
+	free(h->language);
 	plan_release(&h->plan);
 	topology_release(&h->topology);
 	replacement_release(&h->replacement);

@@ -21,6 +21,8 @@ struct run_header {
 	int64_t wall_start_ns;
 	/* number of attempts before this one (--retry) */
 	int repeats;
+	/* of its reports, as --lang gave it; NULL: English */
+	char *language;
 	struct plan plan;
 	struct topology topology;
 	/* that of the topology, and the topics that the run has raised */

@@ -124,6 +124,14 @@ bool watched_is_condition(const char *kind);
 bool watched_holds(const char *kind, const char *want, const struct watched *then,
 		   const struct watched *now, struct strbuf *seen);
 
+/* Copies from before the first phase, before the first fault, the start of a wait, and now. */
+struct watched_course {
+	const struct watched *start, *fault, *then, *now;
+};
+/* One that worked before the first fault and has not gone on during the wait, as watched_shown_name(); NULL: none. */
+char *watched_idle_topic(const struct watched_course *c);
+char *watched_idle_group(const struct watched_course *c);
+
 /* ---- what a plan watches ---- */
 
 bool plan_watches(const struct plan *p);

@@ -322,7 +322,7 @@ static void scripts(const char *text, UNUSED size_t n)
 	struct script_source source = {0};
 	struct program_output output = {0};
 
-	script_source_scan(&source, text);
+	script_source_scan(&source, "", text);
 	for (size_t i = 0; i < source.topics.len; i++)
 		MUST(strstr(text, source.topics.items[i]));
 	program_output_add(&output, 0, text);

@@ -70,6 +70,19 @@ sed 's/[$]{KAFKA[0-9]_PORT:-\([0-9]*\)}/\1/; s/"127.0.0.1:/"/' compose.yaml >fix
 check "an address that the cluster lacks is named" says 'localhost:9092.*K251' validate homework --compose fixed.yaml "${scripts[@]}"
 check "ports on all addresses are no news" test -z "$(grep K309 said)"
 check "but with --verbose" says K309 validate -v homework --compose fixed.yaml
+sends_to() { echo "KafkaProducer(bootstrap_servers='$1')" >to.py; }
+for ports in 39101,39102,39103 29192,29292,29392; do
+	sends_to "localhost:${ports//,/,localhost:}"
+	"$KCHAOS" init -q "to-$ports" --template homework --program "python3 to.py"
+	check "the brokers take $ports" grep -q "KAFKA1_PORT: ${ports%%,*}, .*KAFKA3_PORT: ${ports##*,}" "to-$ports/homework.yaml"
+	check "and the scenario is valid" says ': ok$' validate "to-$ports/homework.yaml"
+done
+check "a controller's port is no broker's" says 'to.py names localhost:29192,.*write 127.0.0.1:29091.*K251' \
+	validate homework --compose fixed.yaml --program "python3 to.py"
+sends_to kafka1:9092
+check "nor is the name of a service" says 'names kafka1:9092.*K251' validate homework --program "python3 to.py"
+sends_to localhost:29092
+check "a script that fits gets no warning" test -z "$("$KCHAOS" validate homework --compose fixed.yaml --program "python3 to.py" 2>&1 | grep K251)"
 sed -i 's/^workloads:$/&\n  mine: {program: python3 ..\/producer.py}/; s/answer: \[log\]/answer: [errors: mine]/' combined-3/homework.yaml
 check "a script on a topic of kchaos is pointed out" says "also writes to topic 'critical_data'" validate combined-3/homework.yaml
 check "a question can name it" grep -q ': ok$' said
@@ -114,7 +127,7 @@ K103 --vary acks=1
 K103 --vary acks=1,all --repeat 101
 K105 --vary acks=1,all --keep
 acks --vary acks=1,many
-K105 --lang ru
+language --lang de
 language --lang de -o report.md
 K103 --retry many
 K105 --retry 1 --keep
