@@ -216,6 +216,8 @@ static int cmd_describe_draw_phase(const struct cli *cli, const struct findings 
 	if (phase < (int)plan->n_phases && !f->phases[phase].begun)
 		return err_set(e, CODE_RUN_HAS_NOT, "'%s' ended before phase %d",
 			       f->run->dir, phase + 1);
+	if (!cli->value[OPTION_LANG])
+		lang = format_run_lang(&f->run->header);
 	cluster_picture_svg(f, cluster_picture_at_phase(f, (size_t)phase), lang, &svg);
 	return cmd_describe_write_picture(cli, &svg, e);
 }

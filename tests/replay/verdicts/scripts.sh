@@ -21,3 +21,6 @@ check "the run's page has its language" grep -q '<html lang="ru"' unknown-port/r
 check "so has its write-up" grep -q 'не подключилась' unknown-port/report.md
 check "and a later one" grep -q 'не подключилась' later.md
 check "unless --lang says otherwise" grep -q 'never reached' english.md
+"$KCHAOS" describe unknown-port -o own.svg
+"$KCHAOS" describe unknown-port --lang ru -o russian.svg
+check "a picture has the run's language, too" cmp -s own.svg russian.svg
