@@ -14,8 +14,9 @@
 	X(PICTURE_SHARE, "{0} of {1}", "{0} из {1}") \
 	X(PICTURE_AT_LEAST, "≥ {0}", "≥ {0}") \
 	X(PICTURE_UNKNOWN, "unknown", "неизвестно") \
-	X(PICTURE_STILL_LISTED, "last known state, Kafka still lists a node that does not respond", "последние данные, в них ещё числится не отвечающий узел") \
+	X(PICTURE_STILL_LISTED, "last known state, Kafka still lists a node that does not respond", "последние данные, в них ещё числится неотвечающий узел") \
 	X(PICTURE_UNOBSERVED, "last known state, not observed at this time", "последние данные, наблюдения в это время не было") \
+	X(PICTURE_SOME_TOPICS, "not all topics are counted", "учтены не все топики") \
 	/* nodes */ \
 	X(PICTURE_VOTER, "controller", "контроллер") \
 	X(PICTURE_ACTIVE, "active", "активный") \
@@ -32,6 +33,7 @@
 	X(PICTURE_WRITING, "Writing: {0}", "Запись: {0}") \
 	X(PICTURE_READING, "Reading: {0}", "Чтение: {0}") \
 	X(PICTURE_PROGRAM, "Program: {0}", "Программа: {0}") \
+	X(PICTURE_WHOLE_CLUSTER, "Whole cluster", "Весь кластер") \
 	X(PICTURE_OUR_CLIENTS, "kchaos' clients", "клиенты kchaos") \
 	X(PICTURE_MORE, "worst of {0} more", "худшее из ещё {0}") \
 	X(PICTURE_FLAT_OUT, "load test", "нагрузочный тест") \

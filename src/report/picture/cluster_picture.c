@@ -143,10 +143,31 @@ static void cues_add_witnesses(struct picture_cues *all, const struct findings *
 			cues_add(all, f, w->at[i].row.bars[k].from_ns, 0);
 }
 
+/* A broker's new partitions may count only with its next metadata offset. */
+static void cues_add_events(struct picture_cues *all, const struct findings *f)
+{
+	struct ids changed = {0};
+
+	for (struct event_cursor c = {.run = f->run}; event_cursor_next_instant(&c);)
+		for (const struct event *ev = c.instant.at;
+		     ev < c.instant.at + c.instant.len; ev++) {
+			bool follows = ev->kind == EVENT_METADATA &&
+				       ids_has(&changed, ev->node);
+
+			if (follows || ev->kind == EVENT_PARTITION ||
+			    ev->kind == EVENT_REACH)
+				cues_add(all, f, ev->at_ns, 0);
+			if (follows)
+				ids_remove(&changed, ev->node);
+			else if (ev->kind == EVENT_PARTITION)
+				ids_add_once(&changed, ev->node);
+		}
+	ids_release(&changed);
+}
+
 static struct picture_cues cues_of_run(const struct picture_cast *c,
 				       const struct findings *f)
 {
-	const struct timeline *t = &f->run->timeline;
 	struct picture_cues all = {0};
 
 	for (size_t i = 0; i < f->run->header.plan.n_phases; i++)
@@ -154,9 +175,7 @@ static struct picture_cues cues_of_run(const struct picture_cast *c,
 			cues_add(&all, f, f->phases[i].begin_ns, CUE_IS_KEPT);
 			cues_add(&all, f, f->phases[i].end_ns, CUE_IS_KEPT);
 		}
-	for (const struct event *ev = t->at; ev < t->at + t->len; ev++)
-		if (ev->kind == EVENT_PARTITION || ev->kind == EVENT_REACH)
-			cues_add(&all, f, ev->at_ns, 0);
+	cues_add_events(&all, f);
 	for (size_t i = 0; i < f->n_actions; i++)
 		if (f->actions[i].is_fault)
 			cues_add(&all, f, f->actions[i].requested_ns + 1, 0);

@@ -170,6 +170,9 @@ static void cast_add_yours(struct picture_cast *c, const struct findings *f)
 					 timeline_row_make(f, ROW_YOURS, i),
 					 stall_threshold_ns(s.watch));
 	}
+	if (f->health)
+		cast_add_witness(&c->duties[DUTY_WHOLE_CLUSTER],
+				 timeline_row_make(f, ROW_YOURS, rows), 0);
 }
 
 static void cast_add_ours(struct witnesses *to, const struct findings *f,
@@ -205,7 +208,8 @@ void cast_of_run(struct picture_cast *c, const struct findings *f)
 	const struct topology *t = &run->header.topology;
 	struct partition_views partitions = {0};
 
-	*c = (struct picture_cast){.begin_ns = f->begin_ns};
+	*c = (struct picture_cast){.lacks_topics = run_has_hidden_topics(run),
+				   .begin_ns = f->begin_ns};
 	for (const struct node *n = t->nodes; n < t->nodes + t->len; n++)
 		cast_add_node(c,
 			      (struct cast_node){n->id, n->name, n->roles & ROLE_BROKER});
@@ -225,7 +229,7 @@ void cast_of_description(struct picture_cast *c, const struct description *d)
 {
 	struct partition_views partitions = {0};
 
-	*c = (struct picture_cast){.begin_ns = NEVER};
+	*c = (struct picture_cast){.lacks_topics = d->topics_hidden, .begin_ns = NEVER};
 	for (const struct described_node *n = d->nodes; n < d->nodes + d->n_nodes; n++)
 		cast_add_node(c, (struct cast_node){n->id, n->name ? n->name : "?",
 						    n->is_broker});

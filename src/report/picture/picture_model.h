@@ -34,7 +34,7 @@ struct shelf {
 	size_t topics, partitions;
 };
 
-enum duty { DUTY_WRITING, DUTY_READING, DUTY_PROGRAMS, DUTIES };
+enum duty { DUTY_WRITING, DUTY_READING, DUTY_PROGRAMS, DUTY_WHOLE_CLUSTER, DUTIES };
 
 /* The timeline's row of a topic, group, program or workload. */
 struct witness {
@@ -56,6 +56,8 @@ struct picture_cast {
 	struct shelf shelves[PICTURE_SHELVES];
 	size_t n_shelves;
 	struct witnesses duties[DUTIES];
+	/* The cluster may have more topics than those that are counted. */
+	bool lacks_topics;
 	/* The start of the measurement. NEVER: it is a running cluster. */
 	int64_t begin_ns;
 };

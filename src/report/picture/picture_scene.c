@@ -40,7 +40,8 @@ static enum replica_mark replica_mark_of(const struct partition_view *p, int32_t
 		return n->serves ? REPLICA_LEADS : REPLICA_LISTED_AS_LEADER;
 	if (ids_has(&p->isr, id))
 		return n->serves ? REPLICA_IN_SYNC : REPLICA_LISTED_IN_SYNC;
-	return node_look_is_down(n->look) ? REPLICA_OFFLINE : REPLICA_BEHIND;
+	return n->serves || n->look == NODE_LOOKS_UNKNOWN ? REPLICA_BEHIND
+							  : REPLICA_OFFLINE;
 }
 
 /* n_shelves: the topic is not shown. */
@@ -104,6 +105,19 @@ static void scene_add_voter(struct scene *s, struct scene_node *n /* or NULL */,
 	s->voters_unknown += is_up == TRUTH_UNKNOWN;
 }
 
+/* A node may have stopped just after its last answer. Then the controller stays unknown. */
+static void scene_set_controller(struct scene *s, const struct picture_cast *c,
+				 int32_t id, int32_t epoch)
+{
+	const struct scene_node *n = scene_node_by_id(s, c, id);
+
+	if (n && n->look >= NODE_LOOKS_PAUSED)
+		return;
+	s->has_controller = TRUTH_YES;
+	s->controller = id;
+	s->epoch = epoch;
+}
+
 /* ---- from a description ---- */
 
 static enum node_look described_node_look(const struct described_node *n)
@@ -156,13 +170,9 @@ static void scene_describe_nodes(struct scene *s, const struct picture_cast *c,
 	if (s->voters && s->voters_up + s->voters_unknown < quorum_majority(s->voters))
 		s->has_controller = TRUTH_NO;
 	else if (d->leader >= 0)
-		s->has_controller = TRUTH_YES;
+		scene_set_controller(s, c, d->leader, d->epoch);
 	else
 		s->has_controller = is_hidden || !s->voters ? TRUTH_UNKNOWN : TRUTH_NO;
-	if (s->has_controller == TRUTH_YES) {
-		s->controller = d->leader;
-		s->epoch = d->epoch;
-	}
 }
 
 static void scene_describe_partitions(struct scene *s, const struct picture_cast *c,
@@ -223,6 +233,8 @@ static void scene_observe_nodes(struct scene *s, const struct findings *f,
 		n->look = looks[x->state];
 		if (x->state == NODE_STOPPED && x->by && node_was_killed(f, id, s->at_ns))
 			n->look = NODE_LOOKS_KILLED;
+		if (x->state == NODE_HIT && view_responds(v, id, SIDE_BROKER) == TRUTH_NO)
+			n->look = NODE_LOOKS_SILENT;
 		n->serves = x->state == NODE_UP ||
 			    (x->state == NODE_HIT &&
 			     view_responds(v, id, SIDE_BROKER) == TRUTH_YES);
@@ -234,6 +246,10 @@ static enum truth scene_voter_is_up(const struct scene_node *n, const struct vie
 {
 	if (ids_has(&v->lost_voters, id))
 		return TRUTH_NO;
+	/* The active controller misses a voter only after some seconds. */
+	if (v->is_quorum_relayed && n && node_look_is_down(n->look) &&
+	    view_responds(v, id, SIDE_CONTROLLER) == TRUTH_YES)
+		return TRUTH_UNKNOWN;
 	if (view_responds(v, id, SIDE_CONTROLLER) == TRUTH_YES || (n && n->serves))
 		return TRUTH_YES;
 	return scene_node_is_up(n);
@@ -251,9 +267,10 @@ static void scene_observe_quorum(struct scene *s, const struct picture_cast *c,
 	}
 	if (!active || active->is_unknown)
 		return;
-	s->has_controller = active->node < 0 ? TRUTH_NO : TRUTH_YES;
-	s->controller = active->node;
-	s->epoch = active->node < 0 ? -1 : active->epoch;
+	if (active->node < 0)
+		s->has_controller = TRUTH_NO;
+	else
+		scene_set_controller(s, c, active->node, active->epoch);
 }
 
 static enum msg_id scene_doubt(const struct findings *f, const struct view *v,
@@ -380,11 +397,11 @@ static int scene_compare_times(const void *left, const void *right)
 struct scene *scenes_of_run(const struct picture_cast *c, const struct findings *f,
 			    const int64_t *times, size_t n)
 {
-	const struct timeline *t = &f->run->timeline;
+	struct event_cursor next = {.run = f->run};
+	bool has_next = event_cursor_next_instant(&next);
 	struct scene *all = xcalloc(n + 1, sizeof(*all));
 	struct scene **by_time = xcalloc(n + 1, sizeof(struct scene *));
 	struct view view;
-	size_t next = 0;
 
 	for (size_t i = 0; i < n; i++) {
 		scene_begin(&all[i], c,
@@ -394,11 +411,14 @@ struct scene *scenes_of_run(const struct picture_cast *c, const struct findings 
 	qsort(by_time, n, sizeof(struct scene *), scene_compare_times);
 	view_init(&view, &f->run->header.topology);
 	for (size_t i = 0; i < n; i++) {
-		while (next < t->len && t->at[next].at_ns <= by_time[i]->at_ns)
-			view_apply(&view, &t->at[next++]);
+		for (; has_next && next.instant.at->at_ns <= by_time[i]->at_ns;
+		     has_next = event_cursor_next_instant(&next))
+			for (size_t k = 0; k < next.instant.len; k++)
+				view_apply(&view, &next.instant.at[k]);
 		scene_observe_cluster(by_time[i], c, f, &view);
 		scene_observe_duties(by_time[i], c, f);
 	}
+	event_cursor_release(&next);
 	view_release(&view);
 	free(by_time);
 	return all;

@@ -10,18 +10,18 @@ const char *cluster_picture_style(void)
 	return ".kp{font:11px Arial,'Liberation Sans',Helvetica,sans-serif;fill:#1c2430}"
 	       ".kp-paper{fill:#fff}.kp-b{font-weight:700}.kp-big{font-size:13px;font-weight:700}"
 	       ".kp-m{text-anchor:middle}.kp-e{text-anchor:end}"
-	       ".kp-dim{fill:#566070}.kp-inv{fill:#fff}.kp-red{fill:#b3261e}"
+	       ".kp-dim{fill:#566070}.kp-inv{fill:#fff}.kp-red{fill:#8c1710}"
 	       ".kp-old{fill:#566070;font-style:italic}"
 	       ".kp-box{fill:#fff;stroke:#8b95a3}.kp-plain{fill:#f3f5f8;stroke:#d0d6de}"
 	       ".kp-good{fill:#e6f5ec;stroke:#4c9a6d}.kp-warn{fill:#fff2cc;stroke:#b07a00}"
-	       ".kp-bad{fill:#fbdedb;stroke:#b3261e;stroke-width:1.5}"
+	       ".kp-bad{fill:#fbdedb;stroke:#9c1c15;stroke-width:2.2}"
 	       ".kp-stale{fill:#fff;stroke:#566070;stroke-dasharray:3 2}"
 	       ".kp-down{fill:#e6e8ec;stroke:#566070;stroke-dasharray:6 3}"
 	       ".kp-L{fill:#17559c;stroke:#17559c}.kp-S{fill:#d5e6f9;stroke:#17559c}"
 	       ".kp-l{fill:#b4bac4;stroke:#1c2430;stroke-dasharray:2 2}"
 	       ".kp-s{fill:#fff;stroke:#566070;stroke-dasharray:2 2}"
 	       ".kp-B{fill:#ffd666;stroke:#7a5500}.kp-X{fill:#fff;stroke:#d9837d}"
-	       ".kp-boss{fill:#1c2430}.kp-new{fill:#8e24c9;stroke:#fff}";
+	       ".kp-boss{fill:#1c2430}.kp-new{fill:#8e24c9;stroke:#fff;stroke-width:1.5}";
 }
 
 /* ---- shapes and texts ---- */
@@ -70,7 +70,7 @@ void draw_change(struct drawing *d, struct picture_box b, bool has_changed)
 		return;
 	d->has_change = true;
 	strbuf_addf(d->out, "<circle class=\"kp-new\" cx=\"%d\" cy=\"%d\" r=\"%d\"/>",
-		    b.x + b.width - 1, b.y + 1, b.width > CELL_SIDE ? 5 : 3);
+		    b.x + b.width - 2, b.y, b.width > CELL_SIDE ? 5 : 4);
 }
 
 /* ---- partitions ---- */
@@ -279,22 +279,25 @@ static void draw_shelf_names(struct drawing *d)
 
 static void draw_heading(struct drawing *d)
 {
-	struct text_place p = {PICTURE_MARGIN, 14, 230, FONT_PLAIN, "kp-dim"};
+	struct text_place p = {PICTURE_WIDTH - PICTURE_MARGIN, 14,
+			       PICTURE_WIDTH - 2 * PICTURE_MARGIN, FONT_PLAIN,
+			       "kp-e kp-old"};
 	struct message what = MESSAGE_NONE;
 
+	if (d->now->staleness != MSG_COUNT)
+		p.width -= draw_text(d, p, drawn_phrase(d, d->now->staleness)) +
+			   PICTURE_GAP;
 	if (d->cast->begin_ns != NEVER)
 		what = message_at(d->now->at_ns - d->cast->begin_ns);
 	if (!d->layout->label_width && d->cast->n_shelves)
 		message_append(&what, ", ", message_text(drawn_shelf_name(d, 0)));
+	if (d->cast->lacks_topics)
+		message_append(&what, ", ", MESSAGE_PLAIN(PICTURE_SOME_TOPICS));
 	if (what.en)
-		(void)draw_text(d, p, drawn_words(d, what));
-	if (d->now->staleness != MSG_COUNT)
-		(void)draw_text(
-			d,
-			(struct text_place){PICTURE_WIDTH - PICTURE_MARGIN, p.y,
-					    PICTURE_WIDTH - p.width - 3 * PICTURE_MARGIN,
-					    FONT_PLAIN, "kp-e kp-old"},
-			drawn_phrase(d, d->now->staleness));
+		(void)draw_text(d,
+				(struct text_place){PICTURE_MARGIN, p.y, p.width,
+						    FONT_PLAIN, "kp-dim"},
+				drawn_words(d, what));
 }
 
 static void draw_legend(struct drawing *d)
@@ -319,7 +322,7 @@ static void draw_legend(struct drawing *d)
 	}
 	if (!d->has_change)
 		return;
-	draw_change(d, (struct picture_box){b.x - 4, b.y + 5, b.width, b.height}, true);
+	draw_change(d, (struct picture_box){b.x - 3, b.y + 6, b.width, b.height}, true);
 	p.x = b.x + b.width + 4;
 	(void)draw_text(d, p, drawn_phrase(d, MSG_PICTURE_KEY_CHANGED));
 }

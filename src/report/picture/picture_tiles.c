@@ -170,6 +170,8 @@ static struct message chip_caption(const struct witnesses *w, enum duty duty, si
 						  [DUTY_PROGRAMS] = MSG_PICTURE_PROGRAM};
 	const struct timeline_row *row = &w->at[chip].row;
 
+	if (duty == DUTY_WHOLE_CLUSTER)
+		return MESSAGE_PLAIN(PICTURE_WHOLE_CLUSTER);
 	if (w->are_ours)
 		return MESSAGE_OF(names[duty], MESSAGE_PLAIN(PICTURE_OUR_CLIENTS));
 	if (chip + 1 == PICTURE_CHIPS && w->len > PICTURE_CHIPS)
@@ -182,7 +184,8 @@ static struct message chip_caption(const struct witnesses *w, enum duty duty, si
 
 void draw_duty(struct drawing *d, enum duty duty)
 {
-	static const char *const keys[DUTIES] = {"writing", "reading", "program"};
+	static const char *const keys[DUTIES] = {"writing", "reading", "program",
+						 "whole-cluster"};
 	const struct witnesses *w = &d->cast->duties[duty];
 
 	for (size_t i = 0; i < cast_chips(w); i++) {
@@ -221,6 +224,8 @@ struct message scene_summary(const struct picture_cast *c, const struct scene *s
 	if (s->isr.leaderless)
 		message_append(&m, ", ",
 			       MESSAGE(PICTURE_SAYS_OFFLINE, s->isr.leaderless));
+	if (c->lacks_topics && s->partitions)
+		message_append(&m, ", ", MESSAGE_PLAIN(PICTURE_SOME_TOPICS));
 	if (s->staleness != MSG_COUNT)
 		message_append(&m, " ", MESSAGE_PLAIN(PICTURE_SAYS_STALE));
 	return m;

@@ -183,6 +183,15 @@ TEST(a_stopped_node_that_the_metadata_lists_is_not_drawn_as_serving)
 	ck_assert_uint_eq(occurrences("class=\"kp-boss\""), 0);
 }
 
+TEST(a_controller_that_stopped_after_its_answer_is_not_active)
+{
+	add_brokers(3, "kafka");
+	stop_broker(1);
+	draw_described(LANG_EN);
+	ck_assert_uint_eq(occurrences("class=\"kp-boss\""), 0);
+	ck_assert_uint_eq(occurrences(">unknown<"), 1);
+}
+
 TEST(thirty_nodes_and_ten_thousand_partitions_are_summed_up)
 {
 	add_brokers(30, "kafka");
@@ -212,6 +221,15 @@ TEST(topics_beyond_a_few_share_a_row)
 	draw_described(LANG_EN);
 	ck_assert_uint_eq(occurrences(">3 more topics<"), 1);
 	ck_assert_uint_eq(occurrences(">ISR 9/9<"), 3);
+}
+
+TEST(counts_of_only_some_topics_say_so)
+{
+	add_brokers(3, "kafka");
+	(void)add_topic("orders", 1);
+	described.topics_hidden = true;
+	draw_described(LANG_EN);
+	ck_assert_uint_eq(occurrences(">not all topics are counted<"), 1);
 }
 
 TEST(names_stay_text)
