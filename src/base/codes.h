@@ -331,7 +331,7 @@ enum code_kind {
 	X(CHART, 810, ENVIRONMENT, "the chart could not be drawn")                           \
 	X(SUMMARY, 811, WARNING,                                                             \
 	  "the summary for the build server could not be written")                           \
-	X(CONVERTER, 812, ENVIRONMENT, "the PDF, Word or PNG file could not be made")        \
+	X(CONVERTER, 812, ENVIRONMENT, "a converter made no file")                           \
 	/* verdict */                                                                        \
 	X(PHASE_UNFINISHED, 901, CAVEAT, "a phase did not start or was not completed")       \
 	X(ACTION_UNPROVEN, 902, CAVEAT, "an action failed or had no confirmed effect")       \
