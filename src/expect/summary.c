@@ -96,8 +96,6 @@ void summary_make(struct verdicts *v, const struct findings *f)
 
 void summary_release(struct summary *s)
 {
-	for (size_t i = 0; i < s->n_figures; i++) {
-	}
 	free(s->figures);
 	free(s->causes);
 	*s = (struct summary){0};

@@ -179,8 +179,6 @@ const struct expect_result *verdicts_unserved(const struct verdicts *v, int phas
 
 void verdicts_release(struct verdicts *v)
 {
-	for (size_t i = 0; i < v->len; i++) {
-	}
 	summary_release(&v->summary);
 	free(v->expect_result);
 	*v = (struct verdicts){0};

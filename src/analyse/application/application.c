@@ -346,8 +346,6 @@ void application_release(struct findings *f)
 	for (size_t i = 0; i < a->n_clients; i++) {
 		struct application_client *c = &a->clients[i];
 
-		for (size_t k = 0; k < c->n_problems; k++) {
-		}
 		free(c->problems);
 	}
 	for (size_t i = 0; i < a->n_checklist; i++)

@@ -524,8 +524,6 @@ void forecast_check_release(struct forecast_check *o)
 	const struct plan *plan = o->findings ? &o->findings->run->header.plan : NULL;
 	size_t n = plan ? plan->n_phases : 0;
 
-	for (size_t i = 0; plan && i < n * plan->n_workloads; i++) {
-	}
 	for (size_t i = 0; i < n; i++) {
 		for (size_t k = 0; k < o->seen[i].n_actions; k++)
 			ids_release(&o->seen[i].actions[k].nodes);

@@ -521,8 +521,6 @@ void story_make_within(struct story *s, const struct findings *f, size_t most_ou
 
 void story_release(struct story *s)
 {
-	for (size_t i = 0; i < s->len; i++) {
-	}
 	free(s->lines);
 	*s = (struct story){0};
 }
