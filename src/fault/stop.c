@@ -72,6 +72,7 @@ int undo_start(struct undo_job *job, struct err *e)
 
 static const struct action_row stop_row = {
 	.type.name = "stop",
+	.type.compose_verb = "stop",
 	.type.traits = ACTION_IS_ORDERLY | ACTION_STOPS_GRACEFULLY,
 	.type.reverted_by = "start",
 	.type.stops = true,
@@ -98,6 +99,7 @@ ACTION_REGISTER(stop_row)
 
 static const struct action_row start_row = {
 	.type.name = "start",
+	.type.compose_verb = "start",
 	.type.traits = ACTION_STARTS,
 	.type.order = 40,
 	.type.fields = action_node_fields,
@@ -148,6 +150,7 @@ static int kill_node(struct node_job *job, struct err *e)
 
 static const struct action_row kill_row = {
 	.type.name = "kill",
+	.type.compose_verb = "kill",
 	.type.traits = ACTION_IS_SUDDEN | ACTION_KILLS,
 	.type.reverted_by = "start",
 	.type.stops = true,
@@ -207,6 +210,7 @@ int undo_unpause(struct undo_job *job, struct err *e)
 
 static const struct action_row pause_row = {
 	.type.name = "pause",
+	.type.compose_verb = "pause",
 	.type.traits = ACTION_IS_SUDDEN,
 	.type.reverted_by = "unpause",
 	.type.order = 80,
@@ -229,6 +233,7 @@ ACTION_REGISTER(pause_row)
 
 static const struct action_row unpause_row = {
 	.type.name = "unpause",
+	.type.compose_verb = "unpause",
 	.type.order = 90,
 	.type.fields = action_node_fields,
 	.type.effect = ACTION_BRINGS_BACK,

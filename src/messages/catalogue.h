@@ -25,6 +25,7 @@
 #include "messages/clients.h"
 #include "messages/coverage.h"
 #include "messages/document_answer.h"
+#include "messages/document_brief.h"
 #include "messages/document_frame.h"
 #include "messages/document_observations.h"
 #include "messages/document_short.h"
@@ -58,6 +59,7 @@
 	REPLACEMENT_PHRASES(X) \
 	SERIES_PHRASES(X)      \
 	SHORT_PHRASES(X)       \
+	BRIEF_PHRASES(X)       \
 	STORY_PHRASES(X)       \
 	CAPTURE_PHRASES(X)     \
 	SCREEN_PHRASES(X)      \

@@ -6,7 +6,6 @@
 /* clang-format off */
 #define SHORT_PHRASES(X) \
 	/* set-up; it explains the terms that answers use */ \
-	X(S_CLUSTER, "**Cluster:** {0} {0:node|nodes}{1}.", "**Кластер:** {0=один} {0:узел|узла|узлов}{1}.") \
 	X(S_IMAGE, ", image {0}", ", образ {0}") \
 	X(S_COMBINED, "Each is a *broker*, which stores records, and a voter of the *quorum*, which elects by majority the *active controller*, the node that manages the cluster.", \
 	  "Каждый узел — *брокер*, то есть хранит записи, и участник *кворума*, который большинством голосов выбирает *активный контроллер* — узел, управляющий кластером.") \
@@ -52,7 +51,6 @@
 	X(S_ALL_SERVED, "all available", "все работают") \
 	X(S_STATES, "Clients: {0}.", "Клиенты: {0}.") \
 	/* questions */ \
-	X(Q_PHASE, "What happened in the phase “{0}”?", "Что произошло в фазе «{0}»?") \
 	X(Q_RECORDS, "Was anything lost, duplicated or reordered?", "Есть ли потерянные записи и дубликаты, нарушен ли порядок?") \
 	X(Q_DETAILS, "**Details**", "**Подробности**") \
 	X(ANSWER_YES, "**Yes.**", "**Да.**") \

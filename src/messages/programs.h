@@ -92,10 +92,6 @@
 	  "{0}, если считать только сохранённую часть вывода") \
 	X(OUTPUT_ALIKE, "{0} such lines, the last at {1}", \
 	  "таких строк: {0}, последняя на отметке {1}") \
-	X(OUTPUT_WITHIN, "From {0} to {1}, {2}", \
-	  "От {0} до {1} {2}") \
-	X(OUTPUT_BEFORE, "Before the first fault, {0}", \
-	  "До первого отказа {0}") \
 	X(OUTPUT_ENDED, "{0}; it ended at {1}", \
 	  "{0}; она завершилась на отметке {1}") \
 	X(OUTPUT_RERUN, "{0}; it was started again at {1}", \

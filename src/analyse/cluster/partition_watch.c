@@ -28,6 +28,7 @@ struct open_outage {
 	int64_t since_ns[PARTITION_STATES];
 	int64_t in_metadata_since_ns[PARTITION_STATES];
 	bool is_lasting[PARTITION_STATES];
+	bool was_in_metadata[PARTITION_STATES];
 };
 
 struct outage_watch {
@@ -207,12 +208,13 @@ static void open_outage_end(struct outage_watch *w, struct open_outage *o,
 	done.is_lasting =
 		o->is_lasting[state] || done.to_ns - done.from_ns > w->failover_ns ||
 		(now_ns >= f->end_ns && done.to_ns - done.from_ns > ELECTION_NS);
+	done.was_in_metadata = o->was_in_metadata[state];
 	if (done.to_ns > done.from_ns) {
 		done.topic = xstrdup(o->topic);
 		*GROW(f->partition_outages.at, f->partition_outages.len) = done;
 	}
 	o->since_ns[state] = NEVER;
-	o->is_lasting[state] = false;
+	o->is_lasting[state] = o->was_in_metadata[state] = false;
 }
 
 static void open_outage_update(struct outage_watch *w, struct open_outage *o,
@@ -228,6 +230,7 @@ static void open_outage_update(struct outage_watch *w, struct open_outage *o,
 			*shown_ns = NEVER;
 		else if (*shown_ns == NEVER)
 			*shown_ns = now_ns;
+		o->was_in_metadata[k] |= *shown_ns != NEVER;
 		if (s.all & 1U << k && o->since_ns[k] == NEVER)
 			o->since_ns[k] = now_ns;
 		else if (!(s.all & 1U << k) && o->since_ns[k] != NEVER)

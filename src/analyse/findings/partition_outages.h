@@ -32,6 +32,8 @@ struct partition_outage {
 	/* It is longer than a failover, or the controller had acted and it stayed, or it had not
 	 * ended with the last phase. */
 	bool is_lasting;
+	/* For some of the time the metadata showed it: no leader, or too small an ISR. Else only a replica had failed. */
+	bool was_in_metadata;
 };
 
 struct partition_outages {

@@ -82,6 +82,8 @@ struct action_type {
 	struct {
 		const char *en, *ru;
 	} sentence;
+	/* The command of `docker compose` that does the same to a node, such as "stop"; NULL: there is none. */
+	const char *compose_verb;
 	/* Its first step is to stop or kill the process. */
 	bool stops;
 	/* It is reverted at the end of its duration `for`. */

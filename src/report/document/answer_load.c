@@ -53,7 +53,8 @@ static bool errors_are_asked(const struct writer *w, const struct answer_query *
 			     size_t workload)
 {
 	return question_means(w, q, ANSWER_ERRORS, workload) &&
-	       workload_is_scheduled(&w->f->workloads[workload]);
+	       workload_is_scheduled(&w->f->workloads[workload]) &&
+	       (w->is_verbose || !workload_stands_in(w, workload, q->s));
 }
 
 /* The most frequent error of all workloads in a sentence; if there are others, all in a table. */
@@ -110,19 +111,28 @@ static void errors_say_none(struct writer *w, const struct answer_query *q)
 		late += load.late;
 		has_resumed &= availability_at_end(w->f, i, q->s) == AVAILABILITY_SERVED;
 	}
+	/* Without details, the answer about its outage has said enough. */
+	if (!w->is_verbose && question_has_answer(q, ANSWER_OUTAGE) &&
+	    (!late || programs_may_write(w) || !w_first_time(w, "retries")))
+		return;
 	if (who.len)
-		w_say(w, MESSAGE_OF(!late                   ? MSG_R_NO_ERRORS
-				    : programs_may_write(w) ? MSG_R_RETRIED_ONLY
-							    : MSG_R_RETRIED,
-				    message_list_and(&who), late,
-				    has_resumed ? MESSAGE_PLAIN(R_UNTIL_RESUMED)
-						: MESSAGE_EMPTY));
+		w_say(w, WORDED(w,
+				!late                   ? MSG_R_NO_ERRORS
+				: programs_may_write(w) ? MSG_R_RETRIED_ONLY
+							: MSG_R_RETRIED,
+				message_list_and(&who), late,
+				has_resumed ? MESSAGE_PLAIN(R_UNTIL_RESUMED)
+					    : MESSAGE_EMPTY));
 }
 
 /* Only writes with acks=all are refused for a small ISR. */
 static bool refusal_is_asked(const struct writer *w, const struct answer_query *q,
 			     const struct log_pattern_row *r)
 {
+	for (struct subject x = {0};
+	     r->topic && programs_next_subject(w, q->s, KIND_BIT(SUBJECT_TOPIC), &x);)
+		if (strcmp(x.watch->name, r->topic) == 0)
+			return true;
 	for (size_t i = 0; r->topic && i < w->plan->n_workloads; i++) {
 		const struct workload_plan *p = &w->plan->workloads[i];
 
@@ -158,18 +168,20 @@ static void errors_say_refused(struct writer *w, const struct answer_query *q)
 	}
 	if (first && began_before && log_row_is_in(last, q->s)) {
 		w_say(w,
-		      MESSAGE(R_REFUSED_LAST, exception, sentence_node(w->f, last->node),
-			      w_when(w, last->last_ns)));
+		      WORDED(w, MSG_R_REFUSED_LAST, exception,
+			     sentence_node(w->f, last->node), w_when(w, last->last_ns)));
 	} else if (first) {
-		w_say(w, MESSAGE(R_REFUSED, name_form(nodes.len), w_node_names(w, &nodes),
-				 count, exception));
-		evidence_log_line(w, q, first, q->s);
+		w_say(w, WORDED(w, MSG_R_REFUSED, name_form(nodes.len),
+				w_node_names(w, &nodes), count, exception));
+		if (w->is_verbose)
+			evidence_log_line(w, q, first, q->s);
 	}
 	ids_release(&nodes);
 }
 
 void answer_errors(struct writer *w, const struct answer_query *q)
 {
+	programs_say_errors(w, q);
 	errors_say_received(w, q);
 	errors_say_none(w, q);
 	errors_say_refused(w, q);
@@ -200,6 +212,18 @@ static void load_test_write_table(struct writer *w, size_t workload)
 		       percentile_text(h, 9900), percentile_text(h, 10000)));
 }
 
+/* At this share of the time, a thread that wants a CPU hardly ever finds one free. */
+#define CPUS_SATURATED 0.8
+
+static void load_test_say_machine(struct writer *w, size_t workload)
+{
+	int phase = w->plan->workloads[workload].begin_phase;
+	double waited = phase >= 0 ? w->f->phases[phase].contended : -1;
+
+	if (waited >= CPUS_SATURATED)
+		w_say(w, MESSAGE(R_CPU_BOUND, message_decimal(100 * waited, 0)));
+}
+
 /* With what its figures mean. */
 static void load_test_say(struct writer *w, const struct answer_query *q, size_t i)
 {
@@ -221,15 +245,20 @@ static void load_test_say(struct writer *w, const struct answer_query *q, size_t
 			      workload_mib_per_s(&w->plan->workloads[i], p->per_s), 2)));
 	if (p->rejected + p->unknown)
 		w_say(w, MESSAGE(BULK_FAILED, p->rejected + p->unknown));
-	w_say(w, MESSAGE(R_LATENCY, percentile_text(p->latency, 5000),
-			 percentile_text(p->latency, 9900)));
+	w_say(w,
+	      WORDED(w,
+		     !w->is_verbose && p->full_ns && !p->generator_bound ? MSG_B_IN_QUEUE
+									 : MSG_R_LATENCY,
+		     percentile_text(p->latency, 5000),
+		     percentile_text(p->latency, 9900)));
 	if (p->generator_bound || p->full_ns)
 		w_say(w,
-		      MESSAGE_OF(p->generator_bound ? MSG_BULK_GENERATOR
-						    : MSG_R_QUEUE_FULL,
-				 message_decimal(100 * (double)p->full_ns /
-							 (double)(p->to_ns - p->from_ns),
-						 0)));
+		      WORDED(w,
+			     p->generator_bound ? MSG_BULK_GENERATOR : MSG_R_QUEUE_FULL,
+			     message_decimal(100 * (double)p->full_ns /
+						     (double)(p->to_ns - p->from_ns),
+					     0)));
+	load_test_say_machine(w, i);
 	load_test_write_table(w, i);
 }
 

@@ -39,13 +39,17 @@ void answer_sizes(struct writer *w, const struct answer_query *q)
 	const struct description *d = tables_at(w, q->last + 1);
 	struct message all = MESSAGE_NONE;
 
+	/* Beside the comparison of replicas, their sizes are a detail. */
+	if (!w->is_verbose && w->f->replicas.len &&
+	    question_has_answer(q, ANSWER_REPLICAS))
+		return;
 	for (size_t i = 0; d && i < d->n_nodes; i++)
 		if (d->nodes[i].is_broker)
 			message_append(
 				&all, ", ",
 				sentence_disk(w->f, d->nodes[i].id, d->nodes[i].bytes));
 	if (all.en)
-		w_say(w, MESSAGE(A_SIZES, w_when(w, d->at_ns), all));
+		w_say(w, WORDED(w, MSG_A_SIZES, w_when(w, d->at_ns), all));
 }
 
 /* ---- is all well? ---- */
@@ -74,6 +78,10 @@ static void faults_add_clients(struct writer *w, struct message_list *faults,
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		if (availability_is_out(availability_at_end(w->f, i, s)))
 			message_list_add(&out, w_client(w, i));
+	for (struct subject x = {0}; programs_next_subject(w, s, ALL_KINDS, &x);)
+		if (programs_subject_has_stopped(w, s, &x))
+			message_list_add(faults, MESSAGE(B_STALLED_AT_END,
+							 subject_name(w->f, &x)));
 	if (out.len)
 		message_list_add(faults, MESSAGE(R_STILL_OUT, message_list_and(&out),
 						 name_form(out.len)));
@@ -131,8 +139,8 @@ static void leadership_say_uneven(struct writer *w, const struct description *d)
 		}
 	}
 	if (not_preferred && most)
-		w_say(w, MESSAGE(R_UNEVEN, sentence_node(w->f, busiest), most, all,
-				 not_preferred));
+		w_say(w, WORDED(w, MSG_R_UNEVEN, sentence_node(w->f, busiest), most, all,
+				not_preferred));
 }
 
 void answer_health(struct writer *w, const struct answer_query *q)
@@ -141,12 +149,16 @@ void answer_health(struct writer *w, const struct answer_query *q)
 	struct message when = w_when(w, q->s.to_ns);
 	struct message_list faults = health_faults(w, q);
 
+	if (q->question && q->last + 1 == w->plan->n_phases)
+		(void)w_first_time(w, "health at the end");
+
 	if (faults.len) {
-		w_say(w, MESSAGE(R_UNHEALTHY, when, message_list_join(&faults, "; ")));
+		w_say(w,
+		      WORDED(w, MSG_R_UNHEALTHY, when, message_list_join(&faults, "; ")));
 	} else if (health_at_end(w, q) == VERDICT_PASS) {
 		w_say(w,
-		      MESSAGE(R_HEALTHY, when,
-			      sentence_node(w->f, controller_at_end(w->f, q->s)->node)));
+		      WORDED(w, MSG_R_HEALTHY, when,
+			     sentence_node(w->f, controller_at_end(w->f, q->s)->node)));
 		if (d && q->question)
 			leadership_say_uneven(w, d);
 	}
@@ -155,7 +167,7 @@ void answer_health(struct writer *w, const struct answer_query *q)
 
 /* ---- logs ---- */
 
-enum { LINES_QUOTED = 3 };
+enum { LINES_QUOTED = 3, LINES_QUOTED_BRIEFLY = 2 };
 
 /* Did its process run from beginning to end? */
 static bool ran_all_the_time(const struct writer *w, size_t node, struct span s)
@@ -207,7 +219,9 @@ static void log_quote_lines(struct writer *w, const struct answer_query *q,
 		    (!best[r->subject] || r->rank < best[r->subject]->rank))
 			best[r->subject] = r;
 	}
-	for (size_t i = 0; i < LOG_SUBJECTS && n < LINES_QUOTED; i++)
+	for (size_t i = 0; i < LOG_SUBJECTS &&
+			   n < (w->is_verbose ? LINES_QUOTED : LINES_QUOTED_BRIEFLY);
+	     i++)
 		if (best[i]) {
 			evidence_log_line(w, q, best[i], q->s);
 			n++;

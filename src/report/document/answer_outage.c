@@ -256,7 +256,7 @@ static void course_set_outage(struct writer *w, struct course *c, struct span s,
 	c->is_partial = c->is_uneven &&
 			2 * window_total_ns(w->f, c->window, s) < worst->outage.ns;
 	if (course_start_is_unseen(w->f, c))
-		c->why = MESSAGE(R_START_UNSEEN, c->why);
+		c->why = WORDED(w, MSG_R_START_UNSEEN, c->why);
 	if (c->extent.from_ns + late_ns < s.from_ns && c->extent.to_ns <= s.to_ns &&
 	    !c->window->outage.open)
 		c->what = MSG_R_RESUMED;
@@ -322,7 +322,9 @@ struct course_group {
 	/* With the effect that they have in common. */
 	struct course longest;
 	int64_t last_end_ns;
-	struct ids workloads;
+	/* WORKLOAD_REQUEST also if they differ. */
+	enum workload_kind kind;
+	struct message_list names;
 	/* Their names, with a remark where only some partitions were out. */
 	struct message_list remarked;
 };
@@ -331,9 +333,11 @@ static void course_group_add(struct writer *w, struct course_group *g,
 			     const struct course *c)
 {
 	enum msg_id what = c->what == g->longest.what ? c->what : MSG_R_NO_ANSWERS;
-	struct message name = w_client(w, c->workload);
+	struct message name = w_client_introduced(w, c->workload);
+	enum workload_kind kind = w->plan->workloads[c->workload].kind;
 
-	ids_add(&g->workloads, (int32_t)c->workload);
+	g->kind = !g->names.len || g->kind == kind ? kind : WORKLOAD_REQUEST;
+	message_list_add(&g->names, name);
 	message_list_add(&g->remarked, c->is_partial ? MESSAGE(C_IN_PART, name) : name);
 	if (c->length_ns > g->longest.length_ns)
 		g->longest = *c;
@@ -348,7 +352,7 @@ static struct message course_group_length(struct writer *w, const struct course_
 	struct message length = course_length_text(w, c, OUTAGE_IN_PROSE);
 
 	return !length_is_vague(c->length_ns, c->bar_ns) &&
-			       (c->is_uneven || g->workloads.len > 1)
+			       (c->is_uneven || g->names.len > 1)
 		       ? MESSAGE(R_UP_TO, length)
 		       : length;
 }
@@ -356,27 +360,27 @@ static struct message course_group_length(struct writer *w, const struct course_
 static void course_group_say(struct writer *w, const struct course_group *g)
 {
 	const struct course *c = &g->longest;
-	struct message n = name_form(g->workloads.len), effect;
+	struct message n = name_form(g->names.len), effect;
 	struct message from = w_when(w, c->extent.from_ns),
 		       to = w_when(w, c->extent.to_ns);
 	struct message subject = c->what == MSG_R_NO_ANSWERS
-					 ? MESSAGE(WHO_CLIENTS,
-						   message_list_and(&g->remarked), n)
-					 : w_clients(w, &g->workloads);
+					 ? w_clients_named(w, WORKLOAD_REQUEST,
+							   &g->remarked)
+					 : w_clients_named(w, g->kind, &g->names);
 
 	if (c->what == MSG_R_RESUMED) {
-		w_say(w, MESSAGE_OF(c->what, subject, n, w_when(w, g->last_end_ns),
-				    course_group_length(w, g), c->why));
+		w_say(w, WORDED(w, c->what, subject, n, w_when(w, g->last_end_ns),
+				course_group_length(w, g), c->why));
 		return;
 	}
-	effect = MESSAGE_OF(c->what, subject, n, from, to, c->why);
+	effect = WORDED(w, c->what, subject, n, from, to, c->why);
 	if (!course_is_told_as_outage(c))
 		w_say_all(w, sentences_of(effect));
 	else if (c->is_open)
-		w_say(w, MESSAGE(R_OUT_OPEN, effect, from, c->why));
+		w_say(w, WORDED(w, MSG_R_OUT_OPEN, effect, from, c->why));
 	else
-		w_say(w, MESSAGE(R_OUT, effect, course_group_length(w, g), from, to,
-				 c->why));
+		w_say(w, WORDED(w, MSG_R_OUT, effect, course_group_length(w, g), from, to,
+				c->why));
 }
 
 static bool course_is_new(struct writer *w, const struct course *c)
@@ -397,7 +401,6 @@ static void courses_say_first(struct writer *w, struct course *all, size_t len)
 			c->what = MSG_COUNT;
 		}
 	course_group_say(w, &g);
-	ids_release(&g.workloads);
 }
 
 /* ---- evidence ---- */
@@ -450,19 +453,60 @@ static void course_say_offsets_topic(struct writer *w, const struct course *c)
 		w_say(w, text);
 }
 
+/* A stop may take its whole timeout, in which clients are served as before. */
+static void courses_explain_table(struct writer *w, const struct answer_query *q)
+{
+	for (size_t i = 0; i < w->f->n_actions; i++) {
+		const struct action_finding *a = &w->f->actions[i];
+
+		if (a->phase == (int)q->first && a->killed.len &&
+		    a->effective_ns != NEVER) {
+			w_paragraph(w, MESSAGE(R_BEFORE_EFFECT,
+					       message_duration(a->effective_ns -
+								q->s.from_ns)));
+			return;
+		}
+	}
+}
+
+/* Without details, a workload that stands in for the programs is told only if it ended otherwise than they did. */
+static bool course_is_wanted(const struct writer *w, const struct answer_query *q,
+			     size_t i)
+{
+	struct program_progress programs;
+	enum availability end;
+
+	if (!question_means(w, q, ANSWER_OUTAGE, i) ||
+	    !workload_is_scheduled(&w->f->workloads[i]))
+		return false;
+	if (w->is_verbose || !workload_stands_in(w, i, q->s))
+		return true;
+	programs = programs_progress(w, q->s,
+				     w->plan->workloads[i].kind == WORKLOAD_PRODUCE
+					     ? KIND_BIT(SUBJECT_TOPIC)
+					     : KIND_BIT(SUBJECT_GROUP));
+	end = availability_at_end(w->f, i, q->s);
+	return availability_is_out(end) || end == AVAILABILITY_NOTHING_TO_READ
+		       ? programs.going || programs.unseen
+		       : programs.stopped || programs.unseen;
+}
+
 void answer_outage(struct writer *w, const struct answer_query *q)
 {
 	struct course *all = xcalloc(w->plan->n_workloads + 1, sizeof(*all));
 	size_t len = 0;
 
+	programs_say_progress(w, q);
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
-		if (question_means(w, q, ANSWER_OUTAGE, i) &&
-		    workload_is_scheduled(&w->f->workloads[i]))
+		if (course_is_wanted(w, q, i))
 			all[len++] = course_of(w, q, i);
-	if (len)
+	if (len && w->is_verbose) {
 		courses_write_table(w, q, all, len);
+		courses_explain_table(w, q);
+	}
 	for (size_t i = 0; i < len; i++) {
-		course_quote_group_log(w, q, &all[i]);
+		if (w->is_verbose)
+			course_quote_group_log(w, q, &all[i]);
 		if (all[i].what != MSG_COUNT)
 			courses_say_first(w, all + i, len - i);
 		course_say_offsets_topic(w, &all[i]);
@@ -471,7 +515,7 @@ void answer_outage(struct writer *w, const struct answer_query *q)
 		if (question_means(w, q, ANSWER_OUTAGE, i) &&
 		    !w->f->workloads[i].measurable && !w->f->workloads[i].perf)
 			w_say(w, MESSAGE(NOT_MEASURABLE, w_workload_name(w, i)));
-	if (question_means_all(w, q, ANSWER_OUTAGE))
+	if (!w->plan->n_programs && question_means_all(w, q, ANSWER_OUTAGE))
 		w_say_all(w, story_watches_within(w->f, q->s));
 	free(all);
 }

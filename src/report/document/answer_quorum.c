@@ -19,9 +19,9 @@ const struct controller_span *controller_at_end(const struct findings *f, struct
 /* "kafka2 (epoch 5)"; the first one explains the term. */
 static struct message controller_name(struct writer *w, const struct controller_span *c)
 {
-	return MESSAGE_OF(w_first_time(w, "epoch") ? MSG_R_EPOCH_FIRST
-						   : MSG_CONTROLLER_SPAN,
-			  sentence_node(w->f, c->node), MESSAGE_FILL("{0}", c->epoch));
+	return WORDED(w,
+		      w_first_time(w, "epoch") ? MSG_R_EPOCH_FIRST : MSG_CONTROLLER_SPAN,
+		      sentence_node(w->f, c->node), MESSAGE_FILL("{0}", c->epoch));
 }
 
 /* Empty: a majority may have been running. */
@@ -41,9 +41,9 @@ static void controller_say_none(struct writer *w, const struct controller_span *
 	struct message from = w_when(w, c->from_ns), why = quorum_shortage(w, s.to_ns);
 
 	if (c->to_ns >= w->f->end_ns)
-		w_say(w, MESSAGE(R_NONE_TO_THE_END, from, why));
+		w_say(w, WORDED(w, MSG_R_NONE_TO_THE_END, from, why));
 	else
-		w_say(w, MESSAGE(R_NONE_ACTIVE, from, w_when(w, c->to_ns), why));
+		w_say(w, WORDED(w, MSG_R_NONE_ACTIVE, from, w_when(w, c->to_ns), why));
 	if (*why.en)
 		settings_say_even_voters(w);
 }
@@ -60,11 +60,11 @@ static void controller_say_new(struct writer *w, const struct controller_span *c
 		before--;
 	if (before->node >= 0 && before->node != c->node)
 		w_say(w,
-		      MESSAGE(R_TOOK_OVER, controller_name(w, c), w_when(w, c->from_ns),
-			      sentence_node(w->f, before->node)));
+		      WORDED(w, MSG_R_TOOK_OVER, controller_name(w, c),
+			     w_when(w, c->from_ns), sentence_node(w->f, before->node)));
 	else if (without_ns)
-		w_say(w, MESSAGE(R_ELECTED, controller_name(w, c), w_when(w, c->from_ns),
-				 message_duration(without_ns)));
+		w_say(w, WORDED(w, MSG_R_ELECTED, controller_name(w, c),
+				w_when(w, c->from_ns), message_duration(without_ns)));
 	else
 		w_say(w, MESSAGE(CONTROLLER_WAS, controller_name(w, c)));
 }
@@ -115,7 +115,7 @@ void answer_controller(struct writer *w, const struct answer_query *q)
 		w_say(w, MESSAGE(R_CONTROLLERS, changes, controller_name(w, last)));
 	else
 		controller_say_new(w, last);
-	if (last - first > 2)
+	if (last - first > 2 && w->is_verbose)
 		controllers_write_table(w, first, last);
 	if (!q->is_whole || last - first <= 2)
 		evidence_quorum(w, q);

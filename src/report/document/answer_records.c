@@ -196,11 +196,11 @@ void answer_reconciliation(struct writer *w, const struct answer_query *q)
 			w_say_all(w, sentences_of(sentence_transactions(w->f, x)));
 	}
 	if (intact.len)
-		w_say(w, MESSAGE(R_INTACT, acked, own_clients_text(&intact)));
+		w_say(w, WORDED(w, MSG_R_INTACT, acked, own_clients_text(&intact)));
 	answer_users_records(w, q);
 	if (q->question && !question_is_of_load_test(w, q))
 		programs_say_totals(w);
-	if (n_asked)
+	if (n_asked && w->is_verbose)
 		records_write_table(w, q);
 }
 
@@ -209,7 +209,10 @@ void answer_replicas(struct writer *w, UNUSED const struct answer_query *q)
 {
 	struct sentences all = story_replicas(w->f);
 
-	w_say_all(w, sentences_of(all.at[0].text));
+	if (!w->is_verbose && replicas_verdict(&w->f->replicas) == VERDICT_PASS)
+		w_say(w, MESSAGE(B_REPLICAS_SAME, w->f->replicas.len));
+	else
+		w_say_all(w, sentences_of(all.at[0].text));
 	for (size_t i = 1; i < all.len && i <= NAMES_SHOWN; i++)
 		w_sentence(w, all.at[i].text);
 	sentences_release(&all);

@@ -43,8 +43,8 @@ struct message property_meaning_text(struct writer *w, const struct workload_pla
 						     p);
 
 	if (joined && property_meaning(name) == MSG_WHY_BATCH_SIZE)
-		return MESSAGE(WHY_JOINED_BATCHES, joined);
-	return message_make(property_meaning(name), NULL);
+		return WORDED(w, MSG_WHY_JOINED_BATCHES, joined);
+	return WORDED_PLAIN(w, property_meaning(name));
 }
 
 static void setting_say(struct writer *w, const char *name, const char *value,
@@ -58,7 +58,7 @@ static void settings_say_workload(struct writer *w, const struct workload_plan *
 {
 	if (p->kind == WORKLOAD_PRODUCE)
 		setting_say(w, "acks", acks_name(p->acks),
-			    message_make(acks_meaning(p->acks), NULL));
+			    WORDED_PLAIN(w, acks_meaning(p->acks)));
 	for (size_t i = 0; i < p->config.len; i++) {
 		const struct param *x = &p->config.item[i];
 		const struct config_warning *change = workload_config_change(p, x->name);
@@ -103,19 +103,56 @@ static void settings_list_weak_topics(struct writer *w)
 			w_item(w, MESSAGE(R_ONE_REPLICA, message_code(s.watch->name)));
 }
 
+/* False: the minimum of its ISR is unknown, or too high. */
+static bool settings_say_topic_tolerance(struct writer *w, const char *name, int replicas)
+{
+	struct setting_value least = topic_min_isr_at(&w->f->run->settings, name,
+						      (size_t)replicas, w->f->begin_ns);
+
+	if (!replicas || !least.source || least.value > replicas)
+		return false;
+	w_say(w, MESSAGE_OF(least.value < replicas ? MSG_B_TOLERANCE : MSG_B_NO_TOLERANCE,
+			    message_code(name), replicas - least.value));
+	return true;
+}
+
+/* Of the programs' first topic, else of the first that is written with acks=all. */
+static bool settings_say_main_tolerance(struct writer *w)
+{
+	struct subject x = {0};
+
+	if (programs_next_subject(w, (struct span){0}, KIND_BIT(SUBJECT_TOPIC), &x) &&
+	    settings_say_topic_tolerance(w, x.watch->name,
+					 recorded_topic(w, x.watch->name).replication))
+		return true;
+	for (size_t i = 0; i < w->plan->n_workloads; i++) {
+		const struct workload_plan *p = &w->plan->workloads[i];
+		const struct topic_plan *t = p->kind == WORKLOAD_PRODUCE
+						     ? plan_topic(w->plan, p->topic)
+						     : NULL;
+
+		if (t && p->acks == ACKS_ALL)
+			return settings_say_topic_tolerance(w, t->name, t->replication);
+	}
+	return false;
+}
+
 static void settings_say_tolerance(struct writer *w)
 {
 	size_t list_at = w->tree->len,
 	       voters = topology_voters(&w->f->run->header.topology);
+	bool is_brief;
 
-	w_say(w, MESSAGE_OF(quorum_minority(voters) ? MSG_R_QUORUM_NEEDS
-						    : MSG_R_QUORUM_NEEDS_ALL,
-			    quorum_majority(voters), voters, quorum_minority(voters)));
+	w_say(w, WORDED(w,
+			quorum_minority(voters) ? MSG_R_QUORUM_NEEDS
+						: MSG_R_QUORUM_NEEDS_ALL,
+			quorum_majority(voters), voters, quorum_minority(voters)));
 	settings_say_even_voters(w);
-	for (size_t i = 0; i < w->plan->n_workloads; i++)
+	is_brief = !w->is_verbose && settings_say_main_tolerance(w);
+	for (size_t i = 0; !is_brief && i < w->plan->n_workloads; i++)
 		w_sentence(w, sentence_tolerance(w->f, i));
 	settings_list_weak_topics(w);
-	if (w->tree->len > list_at)
+	if (w->tree->len > list_at && !is_brief)
 		w_say(w, MESSAGE_PLAIN(R_BY_SETTINGS));
 }
 

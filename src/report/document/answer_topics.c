@@ -67,7 +67,7 @@ void answer_leaders(struct writer *w, const struct answer_query *q)
 	}
 	if (left_out)
 		w_paragraph(w, MESSAGE(LEFT_OUT, left_out));
-	if (!moved)
+	if (!moved || !w->is_verbose)
 		tree_cut(w->tree, table_at);
 	if (all)
 		w_say(w, MESSAGE_OF(moved ? MSG_R_LEADERS_MOVED : MSG_R_LEADERS_STAYED,
@@ -81,6 +81,9 @@ struct isr_course {
 	unsigned begin, lowest, end;
 	size_t partitions;
 	bool is_stale, has_changed;
+	/* Only its start and its end are known. */
+	bool is_sampled;
+	struct message_list topics;
 	/* Replicas that are not in sync at the end. */
 	struct ids missing;
 };
@@ -100,6 +103,8 @@ static void isr_course_add(struct isr_course *c, const struct findings *f, size_
 
 	if (!a || !b)
 		return;
+	message_list_add(&c->topics,
+			 message_code(f->run->header.plan.topics[topic].name));
 	c->partitions += b->partitions;
 	c->is_stale |= b->stale;
 	keep_lower(&c->begin, a->min_isr);
@@ -118,24 +123,79 @@ static void isr_course_add(struct isr_course *c, const struct findings *f, size_
 	}
 }
 
+/* Of a topic that the scenario does not have, by the tables at the start and at the end. */
+static void isr_course_add_described(struct isr_course *c,
+				     const struct description *before,
+				     const struct description *after, const char *name)
+{
+	const struct described_topic *a = before ? description_topic(before, name) : NULL;
+	const struct described_topic *b = after ? description_topic(after, name) : NULL;
+
+	if (!a || !b || !a->n_partitions || !b->n_partitions)
+		return;
+	message_list_add(&c->topics, message_code(name));
+	c->is_sampled = true;
+	c->partitions += b->n_partitions;
+	for (size_t i = 0; i < a->n_partitions; i++)
+		keep_lower(&c->begin, (unsigned)a->partitions[i].isr.len);
+	for (size_t i = 0; i < b->n_partitions; i++) {
+		const struct described_partition *p = &b->partitions[i];
+
+		keep_lower(&c->end, (unsigned)p->isr.len);
+		for (size_t k = 0; k < p->replicas.len; k++)
+			if (!ids_has(&p->isr, p->replicas.id[k]))
+				ids_add_once(&c->missing, p->replicas.id[k]);
+	}
+}
+
+/* Is it the topic of a producer that stands in for the programs? Then theirs are added instead, if the tables have them. */
+static bool isr_course_add_programs(struct isr_course *c, const struct writer *w,
+				    const struct answer_query *q, size_t topic)
+{
+	bool stands_in = false;
+
+	for (size_t i = 0; !w->is_verbose && i < w->plan->n_workloads; i++)
+		stands_in |= w->plan->workloads[i].kind == WORKLOAD_PRODUCE &&
+			     w->f->workloads[i].topic == topic &&
+			     workload_stands_in(w, i, q->s);
+	if (!stands_in || c->is_sampled)
+		return stands_in;
+	for (struct subject x = {0};
+	     c->topics.len < NAMES_SHOWN &&
+	     programs_next_subject(w, q->s, KIND_BIT(SUBJECT_TOPIC), &x);)
+		isr_course_add_described(c, tables_at(w, q->first),
+					 tables_at(w, q->last + 1), x.watch->name);
+	return c->is_sampled;
+}
+
+static enum msg_id isr_course_change(const struct isr_course *c, bool dipped)
+{
+	if (c->is_sampled)
+		return c->end < c->begin   ? MSG_B_ISR_SHRANK
+		       : c->end > c->begin ? MSG_B_ISR_GREW
+					   : MSG_B_ISR_ENDED;
+	if (dipped)
+		return MSG_R_ISR_DIPPED;
+	if (c->end != c->begin)
+		return c->end < c->begin ? MSG_R_ISR_SHRANK : MSG_R_ISR_GREW;
+	return c->has_changed ? MSG_R_ISR_SAME_AGAIN : MSG_R_ISR_SAME;
+}
+
 static void isr_course_say(struct writer *w, const struct isr_course *c, bool is_frozen)
 {
-	bool dipped = c->lowest < c->begin && c->lowest < c->end;
-	enum msg_id change = dipped              ? MSG_R_ISR_DIPPED
-			     : c->end < c->begin ? MSG_R_ISR_SHRANK
-			     : c->end > c->begin ? MSG_R_ISR_GREW
-			     : c->has_changed    ? MSG_R_ISR_SAME_AGAIN
-						 : MSG_R_ISR_SAME;
+	bool dipped = !c->is_sampled && c->lowest < c->begin && c->lowest < c->end;
+	struct message m = MESSAGE_OF(
+		isr_course_change(c, dipped), dipped ? c->lowest : c->begin, c->end,
+		name_form(c->partitions), message_list_and(&c->topics));
 
-	w_say(w, MESSAGE_FILL("{0}{1}{2}.",
-			      MESSAGE_OF(change, dipped ? c->lowest : c->begin, c->end,
-					 name_form(c->partitions)),
-			      c->missing.len ? MESSAGE(R_ISR_MISSING,
-						       w_node_names(w, &c->missing))
-					     : MESSAGE_EMPTY,
-			      c->is_stale ? MESSAGE_PLAIN(R_ISR_STALE)
-			      : is_frozen ? MESSAGE_PLAIN(R_ISR_FROZEN)
-					  : MESSAGE_EMPTY));
+	if (c->missing.len)
+		message_append(&m, "",
+			       MESSAGE(R_ISR_MISSING, w_node_names(w, &c->missing)));
+	if (c->is_stale || is_frozen)
+		message_append(&m, "",
+			       WORDED_PLAIN(w, c->is_stale ? MSG_R_ISR_STALE
+							   : MSG_R_ISR_FROZEN));
+	w_say(w, MESSAGE_FILL("{0}.", m));
 }
 
 void answer_isr(struct writer *w, const struct answer_query *q)
@@ -151,7 +211,8 @@ void answer_isr(struct writer *w, const struct answer_query *q)
 	for (size_t i = 0; i < w->plan->n_topics; i++) {
 		if (!question_means_topic(w, q, ANSWER_ISR, i))
 			continue;
-		isr_course_add(&c, w->f, i, q->s);
+		if (!isr_course_add_programs(&c, w, q, i))
+			isr_course_add(&c, w->f, i, q->s);
 		evidence_topic(w, q, i);
 	}
 	if (c.partitions)
@@ -190,14 +251,15 @@ void answer_partitions(struct writer *w, const struct answer_query *q)
 		    !topic_is_known(t))
 			continue;
 		any_with_several |= t->partitions > 1;
-		w_say(w, MESSAGE_OF(t->partitions > 1 ? MSG_R_PARTITIONS
-						      : MSG_R_ONE_PARTITION,
-				    w_topic(w, i), t->partitions,
-				    topic_leaders_text(w, i, q->s.to_ns - 1)));
+		w_say(w,
+		      WORDED(w,
+			     t->partitions > 1 ? MSG_R_PARTITIONS : MSG_R_ONE_PARTITION,
+			     w_topic(w, i), t->partitions,
+			     topic_leaders_text(w, i, q->s.to_ns - 1)));
 		evidence_topic(w, q, i);
 	}
 	if (any_with_several)
-		w_say(w, MESSAGE_PLAIN(R_IF_ONE_PARTITION));
+		w_say(w, WORDED_PLAIN(w, MSG_R_IF_ONE_PARTITION));
 }
 
 void answer_replication(struct writer *w, const struct answer_query *q)
@@ -210,14 +272,14 @@ void answer_replication(struct writer *w, const struct answer_query *q)
 		if (!question_means_topic(w, q, ANSWER_REPLICATION, i) ||
 		    !topic_is_known(t))
 			continue;
-		w_say(w, MESSAGE_OF(copies > 1 ? MSG_R_REPLICATION : MSG_R_ONE_REPLICA,
-				    w_topic(w, i), copies, copies - 1));
+		w_say(w, WORDED(w, copies > 1 ? MSG_R_REPLICATION : MSG_R_ONE_REPLICA,
+				w_topic(w, i), copies, copies - 1));
 		if (w_first_time(w, "ISR"))
-			w_say(w, MESSAGE_PLAIN(R_ISR_IS));
+			w_say(w, WORDED_PLAIN(w, MSG_R_ISR_IS));
 		least = topic_min_isr_at(&w->f->run->settings, t->name, copies,
 					 q->s.from_ns);
 		if (least.source)
-			w_say(w, MESSAGE(R_MIN_ISR, least.value));
+			w_say(w, WORDED(w, MSG_R_MIN_ISR, least.value));
 		evidence_topic(w, q, i);
 	}
 }

@@ -74,21 +74,37 @@ enum { ERRORS_MOST = 16 };
 size_t answer_collect_errors(const struct writer *w, const struct answer_query *q,
 			     size_t workload, struct error_share all[ERRORS_MOST]);
 
-/* answer_programs.c: below each answer about outages or errors, and for the time before the first fault. */
-answer_fn answer_programs;
-void programs_write_first_output(struct writer *w);
+/* answer_programs.c. `kinds` are KIND_BIT()s of SUBJECT_TOPIC and SUBJECT_GROUP. */
+#define KIND_BIT(kind) (1U << (unsigned)(kind))
+#define ALL_KINDS      (KIND_BIT(SUBJECT_TOPIC) | KIND_BIT(SUBJECT_GROUP))
 bool question_names_program(const struct writer *w, const struct answer_query *q);
-/* What the brokers saw of their topics and groups; once for the same phases. */
-answer_fn programs_say_stalls;
-/* Counts those topics and groups. A group without a stall may have had nothing to read, so only topics are `going`. */
+/* Topics if it is about writing, groups if about reading. */
+unsigned question_subject_kinds(const struct writer *w, const struct answer_query *q);
+/* The topics and groups that show how the programs fared within `s`. Zero `x` first. */
+bool programs_next_subject(const struct writer *w, struct span s, unsigned kinds,
+			   struct subject *x);
+/* Does the workload only imitate a program of the run? Then the answers are about that program. */
+bool workload_stands_in(const struct writer *w, size_t workload, struct span s);
+bool programs_subject_has_stopped(const struct writer *w, struct span s,
+				  const struct subject *x);
+/* Is it what the experiment is about? A load test, a probe of the cluster and a stand-in are not. */
+bool workload_is_main(const struct writer *w, size_t workload);
+/* Counts those topics and groups, by their state at the end. */
 struct program_progress {
-	size_t going, stopped; /* at the end */
-	size_t paused;
+	size_t going, stopped, unseen;
+	/* Groups that had nothing to read. */
+	size_t idle;
 	/* Of the stalls that have ended; in full. */
 	int64_t longest_pause_ns;
+	/* One of these began earlier. */
+	bool has_resumed;
 };
 struct program_progress programs_progress(const struct writer *w, struct span s,
-					  bool with_groups);
+					  unsigned kinds);
+/* A sentence for each; and below the answer, the records that they got. */
+answer_fn programs_say_progress, programs_write_counts;
+/* program_quotes.c: the error that each program printed most often. */
+answer_fn programs_say_errors;
 /* What their topics got in the whole run, unless ids or the capture have counted records. */
 void programs_say_totals(struct writer *w);
 /* Then nothing is inferred about scripts. */
@@ -126,7 +142,7 @@ struct message property_meaning_text(struct writer *w, const struct workload_pla
 answer_fn answer_reconciliation, answer_replicas, answer_expectations;
 bool question_means_subject(const struct writer *w, const struct answer_query *q,
 			    const struct subject *s);
-/* Does it name only load tests? Nobody takes their records for those of a program. */
+/* Does it name only load tests? A reader does not mistake their records for those of a program. */
 bool question_is_of_load_test(const struct writer *w, const struct answer_query *q);
 /* Have the user's topics lost records, and is it about these, too? */
 bool question_means_lost_data(const struct writer *w, const struct answer_query *q);
@@ -149,7 +165,7 @@ void lessons_of_whole_cluster(struct writer *w);
 /* yes_no.c: "**Yes.**" or the like, by the question's `yes_if`; nothing without one. */
 void answer_yes_or_no(struct writer *w, const struct answer_query *q);
 
-/* ---- evidence.c: what one would take a screenshot of; each is shown once in a document ---- */
+/* ---- evidence.c: what one would take a screenshot of; each is shown once, and tables only with the details ---- */
 
 /* The tables of the boundary at which phase `i` began (n_phases: the last one had ended); NULL: not recorded. */
 const struct description *tables_at(const struct writer *w, size_t phase);

@@ -1,6 +1,7 @@
 #include "report/document/canvas.h"
 
 #include "base/layout.h"
+#include "base/utf8.h"
 #include "report/render/escape.h"
 
 double canvas_seconds(const struct canvas *c, int64_t at_ns)
@@ -24,10 +25,22 @@ size_t canvas_text_width(const char *text)
 	return layout_width(text) + (wide + 5) / 6;
 }
 
+const char *canvas_shortened(const char *text, int px)
+{
+	const char *shown = text;
+
+	for (size_t n = (size_t)(px / LETTER);
+	     n && (int)canvas_text_width(shown) * LETTER > px; n--)
+		shown = message_textf("%.*s…", (int)utf8_skip(text, strlen(text), n),
+				      text)
+				.en;
+	return shown;
+}
+
 bool canvas_fits(const struct canvas *c, double from_s, double to_s, const char *text)
 {
 	double px = (to_s - from_s) / canvas_span(c) *
-		    (CHART_WIDTH - CHART_LEFT - CHART_RIGHT);
+		    (CHART_WIDTH - c->left - CHART_RIGHT);
 
 	return (double)(canvas_text_width(text) * LETTER) <= px;
 }
@@ -83,7 +96,7 @@ void canvas_panel(struct canvas *c, int height, bool numbered)
 		     "set tmargin at screen %.6f\nset bmargin at screen %.6f\n"
 		     "set xrange [0:%.6f]\nset xtics nomirror out scale 0.5 format %s\n"
 		     "set border 3 lc rgb '#8c959f'\n",
-		     (double)CHART_LEFT / (double)CHART_WIDTH,
+		     (double)c->left / (double)CHART_WIDTH,
 		     (double)(CHART_WIDTH - CHART_RIGHT) / (double)CHART_WIDTH,
 		     canvas_screen_y(c, c->top), canvas_screen_y(c, c->top + height),
 		     canvas_span(c), numbered ? "%g" : "");

@@ -26,7 +26,9 @@
 
 enum {
 	CHART_WIDTH = 1000,
-	CHART_LEFT = 200,
+	/* the room for the names of the rows */
+	CHART_LEFT_LEAST = 130,
+	CHART_LEFT_MOST = 330,
 	CHART_RIGHT = 24,
 	LETTER = 7,   /* pixels of one, a little more than its mean width */
 	LANE = 24,    /* height of one */
@@ -37,6 +39,8 @@ enum {
 struct canvas {
 	struct writer *w;
 	struct strbuf *script;
+	size_t n_lanes;
+	int left;   /* where the panels begin */
 	int height; /* of the whole picture */
 	int top;    /* where the next panel begins, in pixels from above */
 };
@@ -47,6 +51,8 @@ double canvas_span(const struct canvas *c); /* seconds on the axis */
 
 /* In Latin letters: Cyrillic ones are a sixth wider. */
 size_t canvas_text_width(const char *text);
+/* The text, or its start and an ellipsis, in so many pixels. It is in the pool of messages. */
+const char *canvas_shortened(const char *text, int px);
 /* Is there room for a text between two instants? */
 bool canvas_fits(const struct canvas *c, double from_s, double to_s, const char *text);
 /* Is there room for a phase's number and name? */
@@ -77,7 +83,10 @@ bool canvas_shows_action(const struct findings *f, const struct action_finding *
 
 /* chart_lanes.c, chart_curves.c: heights, and the panels themselves. */
 const char *lane_ink(enum bar_look look);
+struct legend clients_legend(const struct writer *w);
 struct legend isr_legend(const struct findings *f);
+/* For `left`. */
+int lanes_left(const struct writer *w);
 int lanes_height(const struct writer *w);
 void draw_lanes(struct canvas *c);
 int curves_height(const struct writer *w);

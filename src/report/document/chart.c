@@ -15,14 +15,15 @@
 enum {
 	LEGEND_LEFT = 90,
 	TITLE = 34,
-	LEGEND = 66,
+	LEGEND_LINE = 22,
 	FOOT = 8,
 	NOTE = 18,
 	XLABEL = 22,
 	NOTE_LETTERS = 135
 };
 
-/* Phases whose names had no room, as lines: "5b: the next one stopped; ...". Returns how many lines. */
+/* Phases whose names had no room, as lines: "5b: the next one stopped; ...". Without details, the headings of the steps have them.
+ * Returns how many lines. */
 static int phase_notes(const struct canvas *c, struct strbuf *out)
 {
 	size_t at = 0;
@@ -31,7 +32,8 @@ static int phase_notes(const struct canvas *c, struct strbuf *out)
 	for (size_t i = 0; i < c->w->plan->n_phases; i++) {
 		const char *text;
 
-		if (!c->w->f->phases[i].begun || canvas_phase_fits(c, i))
+		if (!c->w->f->phases[i].begun || canvas_phase_fits(c, i) ||
+		    !c->w->is_verbose)
 			continue;
 		text = message_textf("%s; ", w_phase_title(c->w, i)).en;
 		if (lines == 0 || at + canvas_text_width(text) > NOTE_LETTERS) {
@@ -55,18 +57,14 @@ static int notes_height(const struct canvas *c)
 	return lines * NOTE;
 }
 
-static int run_height(struct writer *w)
-{
-	struct canvas c = {.w = w};
-	int curves = curves_height(w);
-
-	return TITLE + LEGEND + lanes_height(w) + GAP + (curves ? curves + GAP : 0) +
-	       XLABEL + notes_height(&c) + FOOT;
-}
-
 static void chart_draw_title(struct canvas *c)
 {
 	const char *title = plan_title_in(c->w->plan, c->w->lang);
+
+	if (!c->w->is_verbose) {
+		c->top += FOOT;
+		return;
+	}
 
 	canvas_write(
 		c,
@@ -79,8 +77,15 @@ static void chart_draw_title(struct canvas *c)
 	c->top += TITLE;
 }
 
-static int legend_item(const struct canvas *c, int x, const char *ink, const char *text)
+/* Returns where the next one begins. One that has no room begins a new line. */
+static int legend_item(struct canvas *c, int x, const char *ink, const char *text)
 {
+	int width = 18 + (int)canvas_text_width(text) * LETTER;
+
+	if (x > LEGEND_LEFT && x + width > CHART_WIDTH - CHART_RIGHT) {
+		x = LEGEND_LEFT;
+		c->top += LEGEND_LINE;
+	}
 	canvas_write(
 		c,
 		"set object rect from screen %.6f, screen %.6f to screen %.6f, screen %.6f "
@@ -94,7 +99,7 @@ static int legend_item(const struct canvas *c, int x, const char *ink, const cha
 		"',10'\n",
 		text, (double)(x + 18) / (double)CHART_WIDTH,
 		canvas_screen_y(c, c->top + 9));
-	return x + 18 + ((int)canvas_text_width(text) + 2) * LETTER;
+	return x + width + 2 * LETTER;
 }
 
 /* A line of the legend, behind the name of its rows. */
@@ -123,20 +128,34 @@ static void chart_draw_keys(struct canvas *c, enum msg_id rows, const struct leg
 			x = legend_item(c, x, ink,
 					w_plain(c->w, message_list_join(&states, ", ")));
 	}
-	c->top += LEGEND / 3;
+	c->top += LEGEND_LINE;
 }
 
 static void chart_draw_legend(struct canvas *c)
 {
-	struct legend nodes = {0}, clients = {0}, isr = isr_legend(c->w->f);
+	struct legend nodes = {0}, clients = clients_legend(c->w),
+		      isr = isr_legend(c->w->f);
 
 	legend_add(&nodes, c->w->f, ROW_NODE);
-	legend_add(&clients, c->w->f, ROW_WORKLOAD);
-	chart_draw_keys(c, MSG_G_NODES, &nodes);
-	legend_add(&clients, c->w->f, ROW_YOURS);
-	chart_draw_keys(c, MSG_G_CLIENTS, &clients);
-	if (isr.len)
+	if (nodes.len)
+		chart_draw_keys(c, MSG_G_NODES, &nodes);
+	if (clients.len)
+		chart_draw_keys(c, MSG_G_CLIENTS, &clients);
+	if (isr.len && c->w->is_verbose)
 		chart_draw_keys(c, MSG_G_ISR, &isr);
+}
+
+static int run_height(struct writer *w)
+{
+	struct strbuf unused = STRBUF_INIT;
+	struct canvas c = {.w = w, .script = &unused, .left = lanes_left(w), .height = 1};
+	int curves = curves_height(w);
+
+	chart_draw_title(&c);
+	chart_draw_legend(&c);
+	strbuf_release(&unused);
+	return c.top + lanes_height(w) + GAP + (curves ? curves + GAP : 0) + XLABEL +
+	       notes_height(&c) + FOOT;
 }
 
 /* Beneath the panels, a line each. */
@@ -161,13 +180,15 @@ static void chart_draw_notes(struct canvas *c)
 /* Labels come with the plot that follows them, so the text below the panels is sent first. */
 static void draw_run(struct canvas *c)
 {
-	int top = c->top, end = top + run_height(c->w);
+	int end = c->top + run_height(c->w), panels;
 
+	c->left = lanes_left(c->w);
 	chart_draw_title(c);
 	chart_draw_legend(c);
+	panels = c->top;
 	c->top = end - FOOT - notes_height(c);
 	chart_draw_notes(c);
-	c->top = top + TITLE + LEGEND;
+	c->top = panels;
 	draw_lanes(c);
 	draw_curves(c);
 	c->top = end;
@@ -187,35 +208,32 @@ static void chart_write_preamble(const struct canvas *c, enum picture kind)
 				 "set tics font ',10' textcolor rgb '" INK_TEXT "'\n");
 }
 
-static int chart_height(const struct report_request *t)
+static struct writer chart_writer(const struct report_request *t, size_t run,
+				  bool is_verbose)
 {
-	int height = 0;
-
-	for (size_t i = 0; i < t->len; i++) {
-		struct writer w = {.f = &t->runs[i].f,
-				   .plan = &t->runs[i].f.run->header.plan,
-				   .lang = t->lang};
-
-		height += run_height(&w);
-		writer_end(&w);
-	}
-	return height;
+	return (struct writer){.loaded = &t->runs[run],
+			       .f = &t->runs[run].f,
+			       .plan = &t->runs[run].f.run->header.plan,
+			       .lang = t->lang,
+			       .is_verbose = is_verbose,
+			       .n_runs = t->len};
 }
 
 static void chart_write_script(const struct report_request *t, enum picture kind,
-			       struct strbuf *out)
+			       bool is_verbose, struct strbuf *out)
 {
-	struct canvas c = {.script = out, .height = chart_height(t)};
+	struct canvas c = {.script = out};
+	struct writer w;
 
-	chart_write_preamble(&c, kind);
 	for (size_t i = 0; i < t->len; i++) {
-		struct writer w = {.loaded = &t->runs[i],
-				   .f = &t->runs[i].f,
-				   .plan = &t->runs[i].f.run->header.plan,
-				   .lang = t->lang,
-				   .n_runs = t->len};
-
-		c.w = &w;
+		w = chart_writer(t, i, is_verbose);
+		c.height += run_height(&w);
+		writer_end(&w);
+	}
+	chart_write_preamble(&c, kind);
+	c.w = &w;
+	for (size_t i = 0; i < t->len; i++) {
+		w = chart_writer(t, i, is_verbose);
 		draw_run(&c);
 		writer_end(&w);
 	}
@@ -360,14 +378,14 @@ static int gnuplot_run(const struct strbuf *script, struct strbuf *out, struct e
 	return rc;
 }
 
-int chart_draw(const struct report_request *t, enum picture kind, struct strbuf *out,
-	       struct err *e)
+int chart_draw(const struct report_request *t, enum picture kind, bool is_verbose,
+	       struct strbuf *out, struct err *e)
 {
 	struct strbuf text = STRBUF_INIT;
 	size_t before = out->len;
 	int rc;
 
-	chart_write_script(t, kind, &text);
+	chart_write_script(t, kind, is_verbose, &text);
 	rc = gnuplot_run(&text, out, e);
 	if (rc == 0 && kind == PICTURE_SVG) {
 		chart_set_svg_title(t, out, before);
@@ -381,13 +399,13 @@ int chart_draw(const struct report_request *t, enum picture kind, struct strbuf 
 
 enum { COLUMNS = 130 };
 
-void write_char_timeline(struct writer *w)
+void write_char_timeline(struct writer *w, struct message why)
 {
 	struct char_chart c = char_chart_make(w->f, 0, COLUMNS, w->lang);
 
 	if (c.cells) {
-		w_paragraph(w, MESSAGE(CHART_STRIP, w->no_chart,
-				       message_duration(c.cell_ns), c.legend));
+		w_paragraph(w, MESSAGE(CHART_STRIP, why, message_duration(c.cell_ns),
+				       c.legend));
 		w_fence(w, c.lines);
 	}
 	free(c.lines);

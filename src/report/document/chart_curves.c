@@ -23,7 +23,7 @@ static size_t n_curves(const struct writer *w)
 
 int curves_height(const struct writer *w)
 {
-	return n_curves(w) ? 2 * CURVES + GAP : 0;
+	return w->is_verbose && n_curves(w) ? 2 * CURVES + GAP : 0;
 }
 
 static double curve_latency_ms(int64_t ns)
@@ -229,7 +229,7 @@ void draw_curves(struct canvas *c)
 {
 	bool is_log = is_uneven(c);
 
-	if (!n_curves(c->w))
+	if (!curves_height(c->w))
 		return;
 	for (size_t i = 0; i < c->w->plan->n_workloads; i++)
 		if (has_curve(c->w, i)) {

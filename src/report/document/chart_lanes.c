@@ -1,4 +1,5 @@
 /* chart_lanes.c - the upper panel of the chart: the rows of the timeline. */
+#include "report/document/answers.h"
 #include "report/document/canvas.h"
 #include "report/sections/story.h"
 
@@ -35,6 +36,8 @@ static const struct {
 
 /* Above the rows: the phases, and the actions. */
 enum { ACTION_LANES = 4, HEAD_LANES = 1 + ACTION_LANES };
+/* In pixels, on both sides of the name of a row together. */
+enum { LABEL_MARGINS = 30 };
 
 static const enum row_kind lane_kinds[] = {ROW_NODE, ROW_CONTROLLER, ROW_WORKLOAD,
 					   ROW_YOURS, ROW_ISR};
@@ -44,13 +47,44 @@ const char *lane_ink(enum bar_look look)
 	return looks[look].ink;
 }
 
+/* Without details, the pictures of the steps show the ISR. */
+static bool chart_shows_row(const struct writer *w, enum row_kind kind, size_t index)
+{
+	return w->is_verbose ||
+	       (kind != ROW_ISR && (kind != ROW_WORKLOAD || workload_is_main(w, index)));
+}
+
 static size_t chart_count_rows(const struct writer *w)
 {
 	size_t n = HEAD_LANES;
 
 	for (size_t k = 0; k < ARRAY_LEN(lane_kinds); k++)
-		n += timeline_rows_count(w->f, lane_kinds[k]);
+		for (size_t i = 0; i < timeline_rows_count(w->f, lane_kinds[k]); i++)
+			n += chart_shows_row(w, lane_kinds[k], i);
 	return n;
+}
+
+struct legend clients_legend(const struct writer *w)
+{
+	static const enum row_kind kinds[] = {ROW_WORKLOAD, ROW_YOURS};
+	bool is_drawn[LOOK_COUNT] = {false};
+	struct legend all = {0}, l = {0};
+
+	for (size_t k = 0; k < ARRAY_LEN(kinds); k++) {
+		legend_add(&all, w->f, kinds[k]);
+		for (size_t i = 0; i < timeline_rows_count(w->f, kinds[k]); i++) {
+			struct timeline_row r = timeline_row_make(w->f, kinds[k], i);
+
+			for (size_t b = 0; chart_shows_row(w, kinds[k], i) && b < r.len;
+			     b++)
+				is_drawn[r.bars[b].look] = true;
+			timeline_row_release(&r);
+		}
+	}
+	for (size_t i = 0; i < all.len; i++)
+		if (is_drawn[all.key[i].look])
+			l.key[l.len++] = all.key[i];
+	return l;
 }
 
 int lanes_height(const struct writer *w)
@@ -61,7 +95,7 @@ int lanes_height(const struct writer *w)
 /* Lanes go from above, the axis from below. */
 static double chart_row_y(const struct canvas *c, size_t lane)
 {
-	return (double)(chart_count_rows(c->w) - lane) - 0.5;
+	return (double)(c->n_lanes - lane) - 0.5;
 }
 
 static bool chart_draw_text(const struct canvas *c, const struct row_bar *b, double y,
@@ -110,7 +144,7 @@ static void chart_draw_actions(const struct canvas *c)
 {
 	double ends_s[ACTION_LANES] = {0};
 	double letter_s = canvas_span(c) * (double)LETTER /
-			  (CHART_WIDTH - CHART_LEFT - CHART_RIGHT);
+			  (CHART_WIDTH - c->left - CHART_RIGHT);
 	double right_s = canvas_span(c) + 3 * letter_s;
 
 	for (const struct action_finding *a = c->w->f->actions;
@@ -219,7 +253,7 @@ static void chart_draw_isr(const struct canvas *c, const struct timeline_row *r,
 }
 
 /* Workloads are called as in the document's text. */
-static const char *chart_row_label(const struct canvas *c, const struct timeline_row *r,
+static const char *chart_row_label(const struct writer *w, const struct timeline_row *r,
 				   size_t index)
 {
 	static const enum msg_id kinds[] = {[WORKLOAD_PRODUCE] = MSG_G_PRODUCER,
@@ -227,9 +261,27 @@ static const char *chart_row_label(const struct canvas *c, const struct timeline
 					    [WORKLOAD_REQUEST] = MSG_G_CLIENT};
 
 	if (r->kind == ROW_WORKLOAD)
-		return w_plain(c->w, MESSAGE_OF(kinds[c->w->plan->workloads[index].kind],
-						r->name));
-	return message_pool_keep(timeline_row_label(r, c->w->lang));
+		return w_plain(
+			w, MESSAGE_OF(kinds[w->plan->workloads[index].kind], r->name));
+	return message_pool_keep(timeline_row_label(r, w->lang));
+}
+
+int lanes_left(const struct writer *w)
+{
+	int left = CHART_LEFT_LEAST;
+
+	for (size_t k = 0; k < ARRAY_LEN(lane_kinds); k++)
+		for (size_t i = 0; i < timeline_rows_count(w->f, lane_kinds[k]); i++) {
+			struct timeline_row r = timeline_row_make(w->f, lane_kinds[k], i);
+			int px = (int)canvas_text_width(chart_row_label(w, &r, i)) *
+					 LETTER +
+				 LABEL_MARGINS;
+
+			if (chart_shows_row(w, lane_kinds[k], i) && px > left)
+				left = px < CHART_LEFT_MOST ? px : CHART_LEFT_MOST;
+			timeline_row_release(&r);
+		}
+	return left;
 }
 
 static void chart_draw_row(const struct canvas *c, enum row_kind kind, size_t index,
@@ -238,7 +290,10 @@ static void chart_draw_row(const struct canvas *c, enum row_kind kind, size_t in
 	struct timeline_row r = timeline_row_make(c->w->f, kind, index);
 	double y = chart_row_y(c, lane);
 
-	canvas_write(c, "set ytics add (%s %.1f)\n", chart_row_label(c, &r, index), y);
+	canvas_write(c, "set ytics add (%s %.1f)\n",
+		     canvas_shortened(chart_row_label(c->w, &r, index),
+				      c->left - LABEL_MARGINS),
+		     y);
 	if (kind == ROW_ISR)
 		chart_draw_isr(c, &r, c->w->plan->topics[index].replication, y);
 	for (size_t i = 0, n = 0; kind != ROW_ISR && i < r.len; i++)
@@ -254,14 +309,19 @@ void draw_lanes(struct canvas *c)
 	int height = lanes_height(c->w);
 	size_t lane = HEAD_LANES;
 
+	c->n_lanes = chart_count_rows(c->w);
 	canvas_panel(c, height, curves_height(c->w) == 0);
+	if (curves_height(c->w) == 0)
+		canvas_write(c, "set xlabel %s noenhanced\n",
+			     phrase_template(MSG_G_SECONDS, c->w->lang));
 	canvas_backdrop(c);
 	chart_draw_phases(c);
 	chart_draw_actions(c);
 	strbuf_addstr(c->script, "set ytics nomirror scale 0 noenhanced ('' -1)\n");
 	for (size_t k = 0; k < ARRAY_LEN(lane_kinds); k++)
 		for (size_t i = 0; i < timeline_rows_count(c->w->f, lane_kinds[k]); i++)
-			chart_draw_row(c, lane_kinds[k], i, lane++);
+			if (chart_shows_row(c->w, lane_kinds[k], i))
+				chart_draw_row(c, lane_kinds[k], i, lane++);
 	strbuf_addf(c->script, "set yrange [0:%zu]\nplot NaN notitle\n", lane);
 	canvas_end(c, height);
 }

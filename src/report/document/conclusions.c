@@ -119,7 +119,7 @@ static void appendix_write_commands(struct writer *w)
 	shell_append_quoted(&text, w->loaded->dir);
 	strbuf_addf(&text, " --format md --verbose%s -o details.md\n",
 		    w->lang == LANG_RU ? " --lang ru" : "");
-	w_paragraph(w, MESSAGE_PLAIN(REPEAT_COMMANDS));
+	w_paragraph(w, WORDED_PLAIN(w, MSG_REPEAT_COMMANDS));
 	w_fence(w, strbuf_text(&text));
 	strbuf_release(&text);
 }
@@ -142,7 +142,7 @@ static void appendix_write_environment(struct writer *w)
 void write_appendix(struct writer *w)
 {
 	const struct run_header *h = &w->f->run->header;
-	struct message zero = sentence_clock_zero(w->f);
+	struct message zero = w->is_verbose ? sentence_clock_zero(w->f) : MESSAGE_NONE;
 	char wall[40];
 
 	w_part_begin(w, "appendix");
@@ -157,7 +157,7 @@ void write_appendix(struct writer *w)
 	if (zero.en)
 		w_paragraph(w, MESSAGE(MADE_BY_ALONE, h->kchaos));
 	else
-		w_paragraph(w, MESSAGE(MADE_BY, h->kchaos,
-				       message_textf("%.10s %.8s", wall, wall + 11)));
+		w_paragraph(w, WORDED(w, MSG_MADE_BY, h->kchaos,
+				      message_textf("%.10s %.8s", wall, wall + 11)));
 	tree_close(w->tree);
 }

@@ -49,7 +49,7 @@ void evidence_topic(struct writer *w, const struct answer_query *q, size_t topic
 		d ? description_topic(d, w->plan->topics[topic].name) : NULL;
 	struct strbuf text = STRBUF_INIT;
 
-	if (!t)
+	if (!t || !w->is_verbose)
 		return;
 	report_topic(t, PARTITIONS_QUOTED, &text);
 	evidence_fence(w, MSG_R_TOPIC_STATUS, d, &text);
@@ -60,7 +60,7 @@ void evidence_quorum(struct writer *w, const struct answer_query *q)
 	const struct description *d = tables_at(w, q->last + 1);
 	struct strbuf text = STRBUF_INIT;
 
-	if (!d || d->leader < 0)
+	if (!d || d->leader < 0 || !w->is_verbose)
 		return;
 	report_quorum_status(d, &text);
 	layout_clean(&text, 0);
@@ -102,7 +102,7 @@ void evidence_nodes(struct writer *w, const struct answer_query *q)
 	const struct description *d = tables_at(w, q->last + 1);
 	struct message_list internal = {0};
 
-	if (!d || !w_first_time(w, "nodes %zu", q->last))
+	if (!d || !w->is_verbose || !w_first_time(w, "nodes %zu", q->last))
 		return;
 	for (size_t i = 0; i < d->n_topics; i++)
 		if (d->topics[i].is_internal)
@@ -155,8 +155,8 @@ void evidence_log_line(struct writer *w, const struct answer_query *q,
 				       row->words));
 		return;
 	}
-	w_paragraph(w, MESSAGE_OF(count > 1 ? MSG_R_LOG_LINES : MSG_R_LOG_LINE,
-				  sentence_node(w->f, row->node), row->words,
-				  w_when(w, row->first_ns), count));
+	w_paragraph(w, WORDED(w, count > 1 ? MSG_R_LOG_LINES : MSG_R_LOG_LINE,
+			      sentence_node(w->f, row->node), row->words,
+			      w_when(w, row->first_ns), count));
 	w_fence(w, log_line_quoted(row->line));
 }

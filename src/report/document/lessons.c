@@ -1,6 +1,8 @@
 /* lessons.c - the conclusions in plain words: what the cluster bore, and what it cost. */
 #include "report/document/sections.h"
 #include "report/sections/story.h"
+#include "report/sections/user_data_story.h"
+#include "report/sections/watch_story.h"
 
 #include "analyse/cluster/peculiarities.h"
 #include "base/mem.h"
@@ -61,11 +63,11 @@ static void lesson_of_script(struct writer *w)
 				    worst.outage.bar_ns <=
 			    p->late_after_ns)
 			continue;
-		w_item(w, MESSAGE(C_SCRIPT, w_client(w, i),
-				  message_duration(p->late_after_ns),
-				  worst.outage.window->why.reason == REASON_BELOW_MIN_ISR
-					  ? MESSAGE_PLAIN(C_SCRIPT_REFUSED)
-					  : MESSAGE_EMPTY));
+		w_item(w, WORDED(w, MSG_C_SCRIPT, w_client(w, i),
+				 message_duration(p->late_after_ns),
+				 worst.outage.window->why.reason == REASON_BELOW_MIN_ISR
+					 ? MESSAGE_PLAIN(C_SCRIPT_REFUSED)
+					 : MESSAGE_EMPTY));
 		return;
 	}
 }
@@ -108,7 +110,8 @@ static void lessons_of_run(struct writer *w)
 		w_said_item(w);
 		if (w->f->replicas.differ)
 			lesson_of_answer(w, answer_replicas, &q);
-		lesson_of_answer(w, answer_health, &q);
+		if (w->is_verbose || w_first_time(w, "health at the end"))
+			lesson_of_answer(w, answer_health, &q);
 	}
 	free(list);
 }
@@ -164,11 +167,19 @@ static void lessons_of_sections(struct writer *w)
 		SECTION_BIT(SECTION_APPLICATION) | SECTION_BIT(SECTION_COVERAGE) |
 		SECTION_BIT(SECTION_NEXT_STEPS);
 
-	for (enum section_id id = 0; id < SECTION_COUNT; id++)
-		if (!(placed & SECTION_BIT(id)))
+	for (enum section_id id = 0; id < SECTION_COUNT; id++) {
+		if (placed & SECTION_BIT(id))
+			continue;
+		if (id == SECTION_YOURS && !w->is_verbose && w->plan->n_programs) {
+			/* The steps have their errors and stalls. */
+			w_sentences(w, story_user_data(w->f, &w->loaded->v, false));
+			w_sentences(w, story_watch_troubles(w->f, false));
+		} else {
 			w_section(w, id,
 				  w->is_verbose || id == SECTION_EXITS ? DETAIL_FULL
 								       : DETAIL_SUMMARY);
+		}
+	}
 }
 
 /* Without an application, the answers and the other conclusions have the findings. */
@@ -209,6 +220,8 @@ static void lessons_of_peculiarities(struct writer *w)
 	for (size_t i = 0; i < all.len; i++) {
 		const struct peculiarity *p = &all.at[i];
 
+		if (!w->is_verbose && !w_first_time(w, "fix of %s", p->text.en))
+			continue;
 		w_item(w, MESSAGE(PECULIAR_LESSON,
 				  w_first_time(w, "%s", p->text.en) ? peculiarity_told(p)
 								    : p->text,

@@ -59,9 +59,11 @@ static void lesson_say_partitions(struct writer *w, enum partition_state state,
 static void lesson_of_unchecked(struct writer *w)
 {
 	struct message unchecked = coverage_unchecked(w->f, SIZE_MAX);
+	const char *told = w->loaded->v.summary.unchecked.en;
 
-	/* An application has the whole account. */
-	if (unchecked.en && !subject_of_capture(w->f).application)
+	/* An application has the whole account, and the sentence of a verdict may have a short one. */
+	if (unchecked.en && !(told && strstr(w->loaded->v.sentence.en, told)) &&
+	    !subject_of_capture(w->f).application)
 		w_item(w, MESSAGE(C_NOT_CHECKED, unchecked));
 }
 
@@ -72,8 +74,12 @@ void lessons_of_whole_cluster(struct writer *w)
 	/* The details have the rest. */
 	if (w->is_verbose)
 		return;
-	lesson_say_partitions(w, PARTITION_OFFLINE, PARTITION_STATES, MSG_C_OFFLINE);
-	lesson_say_partitions(w, PARTITION_REFUSING, PARTITION_OFFLINE, MSG_C_REFUSING);
+	if (w_first_time(w, "partitions out")) {
+		lesson_say_partitions(w, PARTITION_OFFLINE, PARTITION_STATES,
+				      MSG_C_OFFLINE);
+		lesson_say_partitions(w, PARTITION_REFUSING, PARTITION_OFFLINE,
+				      MSG_C_REFUSING);
+	}
 	w_said_item(w);
 	if (w->f->design.n_weaknesses)
 		w_item(w, MESSAGE(C_WEAK, cluster_design_mistakes(&w->f->design)));

@@ -80,23 +80,45 @@ static struct message writes_served_text(struct writer *w, struct span s)
 				 message_outage(pause.ns, pause.bar_ns, OUTAGE_IN_PROSE));
 }
 
+static struct message programs_writes_text(struct program_progress p)
+{
+	if (p.unseen)
+		return MESSAGE_PLAIN(C_WRITES_UNKNOWN);
+	if (p.stopped)
+		return message_make(p.going ? MSG_C_SOME_WRITES : MSG_C_NO_WRITES, NULL);
+	if (!p.longest_pause_ns || p.has_resumed)
+		return message_make(p.has_resumed ? MSG_C_WRITES_RESUMED : MSG_C_WRITES,
+				    NULL);
+	return MESSAGE(C_WRITES_PAUSED, message_duration(p.longest_pause_ns));
+}
+
+/* The programs count instead of the producers that stand in for them. */
 static struct message writes_at_end_text(struct writer *w, struct span s)
 {
+	/* Docker reports an exit a little after the programs have noticed it. */
+	struct program_progress programs = programs_progress(
+		w, (struct span){s.from_ns - NS_PER_S, s.to_ns}, KIND_BIT(SUBJECT_TOPIC));
 	size_t n = 0, in_state[AVAILABILITY_COUNT] = {0};
-	struct program_progress programs = programs_progress(w, s, false);
 	bool is_cut_short = false;
 
-	for (size_t i = 0; i < w->plan->n_workloads; i++)
-		if (is_measured_producer(w, i)) {
-			struct step_outcome outcome = step_outcome_of(w->f, i, s);
+	for (size_t i = 0; i < w->plan->n_workloads; i++) {
+		struct step_outcome outcome;
+		bool stands_in;
 
-			in_state[outcome.state]++;
-			is_cut_short |= outcome.is_cut_short ||
-					(outcome.came_later && programs.stopped);
-			n++;
-		}
+		if (!is_measured_producer(w, i))
+			continue;
+		outcome = step_outcome_of(w->f, i, s);
+		stands_in = workload_stands_in(w, i, s);
+		is_cut_short |= (outcome.is_cut_short && !stands_in) ||
+				((outcome.is_cut_short || outcome.came_later) &&
+				 programs.stopped);
+		in_state[outcome.state] += !stands_in;
+		n += !stands_in;
+	}
 	if (is_cut_short)
 		return MESSAGE_PLAIN(C_WRITES_UNKNOWN);
+	if (!n && programs.going + programs.stopped + programs.unseen)
+		return programs_writes_text(programs);
 	if (n && in_state[AVAILABILITY_SERVED] == n && !programs.stopped)
 		return writes_served_text(w, s);
 	if (n && in_state[AVAILABILITY_NONE] == n && !programs.going)
@@ -129,10 +151,10 @@ static void lesson_say_quorum(struct writer *w, struct span s)
 	voters = changes_voters_at(&w->f->changes, s.to_ns)->voters.len;
 	running = voters_running_before(w->f, s.to_ns);
 	if (active->node < 0 && running < quorum_majority(voters))
-		w_say(w, MESSAGE(C_NO_MAJORITY, quorum_majority(voters), voters));
+		w_say(w, WORDED(w, MSG_C_NO_MAJORITY, quorum_majority(voters), voters));
 	else if (active->node >= 0 && running >= quorum_majority(voters) &&
 		 running < voters)
-		w_say(w, MESSAGE(C_MAJORITY, running, voters));
+		w_say(w, WORDED(w, MSG_C_MAJORITY, running, voters));
 }
 
 /* False: the ISR does not explain the producer's state; without a controller it may list nodes that are down. */
@@ -151,8 +173,8 @@ static bool lesson_say_isr_of(struct writer *w, struct span s, size_t workload)
 	is_enough = isr->min_isr >= least.value;
 	if (is_enough ? state != AVAILABILITY_SERVED : !availability_is_out(state))
 		return false;
-	w_say(w, MESSAGE_OF(is_enough ? MSG_C_ISR_ENOUGH : MSG_C_ISR_TOO_SMALL,
-			    w_topic(w, topic), isr->min_isr, least.value));
+	w_say(w, WORDED(w, is_enough ? MSG_C_ISR_ENOUGH : MSG_C_ISR_TOO_SMALL,
+			w_topic(w, topic), isr->min_isr, least.value));
 	return true;
 }
 
@@ -161,6 +183,7 @@ static void lesson_say_isr(struct writer *w, struct span s)
 {
 	for (size_t i = 0; controller_at_end(w->f, s) && i < w->plan->n_workloads; i++)
 		if (is_measured_producer(w, i) &&
+		    (w->is_verbose || !workload_stands_in(w, i, s)) &&
 		    w->plan->workloads[i].acks == ACKS_ALL && lesson_say_isr_of(w, s, i))
 			return;
 }
@@ -178,11 +201,13 @@ static bool lesson_of_nodes_down(struct writer *w, const struct ids *down,
 	w_say(w,
 	      MESSAGE_OF(*writes.en ? MSG_C_DOWN : MSG_C_WERE_DOWN, down->len,
 			 w->f->run->header.topology.len, w_node_names(w, down), writes));
+	if (writes.id == MSG_C_NO_WRITES)
+		(void)w_first_time(w, "partitions out");
 	lesson_say_quorum(w, s);
 	lesson_say_isr(w, s);
 	if (step_ended_early(w, s))
 		step_say_cut_short(w, s.to_ns);
-	else
+	else if (!*writes.en || w->is_verbose)
 		w_say(w, MESSAGE(C_DOWN_OUT, message_duration(span_ns(s)), clients));
 	w_said_item(w);
 	return true;

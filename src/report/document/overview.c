@@ -1,10 +1,8 @@
-/* overview.c - what stands before the answers: purpose, the set-up in a few lines, the picture, the phases. */
+/* overview.c - what stands before the answers: verdict, purpose, the phases and their timeline. */
+#include "report/document/figures.h"
 #include "report/document/sections.h"
 #include "report/sections/story.h"
 #include "report/sections/watch_story.h"
-
-#include "base/mem.h"
-#include "model/plan/program.h"
 
 /* ---- purpose and result ---- */
 
@@ -38,166 +36,9 @@ void write_goal(struct writer *w)
 	w_part_begin(w, "goal");
 	if (*about)
 		write_about(w, about + strspn(about, "\n"));
-	if (*question)
+	/* The numbered questions ask the same in detail. */
+	if (*question && (w->is_verbose || !w->plan->n_questions))
 		w_paragraph(w, MESSAGE(GOAL_QUESTION, question));
-	tree_close(w->tree);
-}
-
-/* ---- set-up ---- */
-
-static struct message nodes_with_role(struct writer *w, unsigned role)
-{
-	const struct topology *t = &w->f->run->header.topology;
-	struct message_list all = {0};
-
-	for (size_t i = 0; i < t->len; i++)
-		if (t->nodes[i].roles & role)
-			message_list_add(&all, message_text(t->nodes[i].name));
-	return message_list_join(&all, ", ");
-}
-
-static void overview_write_cluster(struct writer *w)
-{
-	const struct topology *t = &w->f->run->header.topology;
-	const char *adopted = params_text(&w->f->run->header.environment, "adopted",
-					  NULL);
-	bool is_combined = topology_brokers(t) == t->len && topology_voters(t) == t->len;
-
-	w_say(w, MESSAGE(S_CLUSTER, t->len,
-			 t->image ? MESSAGE(S_IMAGE, message_code(t->image))
-				  : MESSAGE_EMPTY));
-	w_say(w, MESSAGE_OF(is_combined ? MSG_S_COMBINED : MSG_S_DEDICATED,
-			    nodes_with_role(w, ROLE_BROKER),
-			    nodes_with_role(w, ROLE_CONTROLLER)));
-	if (adopted)
-		w_say(w, MESSAGE(SETUP_ADOPTED, adopted));
-	w_said_paragraph(w);
-}
-
-static struct message topic_text(struct writer *w, const struct topic_plan *t,
-				 bool is_first)
-{
-	struct setting_value least = topic_min_isr_at(
-		&w->f->run->settings, t->name, (size_t)t->replication, w->f->begin_ns);
-	struct message text = MESSAGE_OF(is_first ? MSG_S_TOPIC_FIRST : MSG_S_TOPIC,
-					 message_code(t->name), t->partitions,
-					 t->replication);
-
-	return least.source
-		       ? MESSAGE_FILL("{0}, `min.insync.replicas={1}`", text, least.value)
-		       : text;
-}
-
-static void overview_write_topics(struct writer *w)
-{
-	struct message_list all = {0};
-
-	for (size_t i = 0; i < w->plan->n_topics; i++)
-		if (topic_is_known(&w->plan->topics[i]))
-			message_list_add(
-				&all, topic_text(w, &w->plan->topics[i], all.len == 0));
-	for (struct subject s = {0};
-	     w->plan->n_programs && subject_next_watched(w->f, &s);) {
-		struct topic_plan t = recorded_topic(w, s.watch->name);
-
-		t.name = s.watch->name;
-		if (s.kind == SUBJECT_TOPIC && s.is_active && topic_is_known(&t) &&
-		    !plan_topic(w->plan, t.name))
-			message_list_add(&all, topic_text(w, &t, all.len == 0));
-	}
-	if (!all.len)
-		return;
-	w_say(w, MESSAGE(S_TOPICS, message_list_join(&all, "; ")));
-	w_say(w, MESSAGE_PLAIN(S_TERMS));
-	w_said_paragraph(w);
-}
-
-static struct message producer_text(const struct workload_plan *p)
-{
-	struct message topic = message_code(p->topic), text;
-	struct message acks = MESSAGE_FILL("`acks={0}`", acks_name(p->acks));
-
-	if (p->source)
-		text = MESSAGE(DOES_COPY, message_code(p->source), topic);
-	else if (workload_is_perf(p))
-		text = MESSAGE(DOES_LOAD, p->records, message_bytes(p->value_bytes),
-			       topic, acks);
-	else
-		text = MESSAGE(DOES_WRITE, rate_of(p), topic, acks);
-	return workload_is_transactional(p) ? MESSAGE(DOES_IN_TRANSACTIONS, text) : text;
-}
-
-static struct message workload_text(const struct workload_plan *p)
-{
-	static const enum msg_id requests[OPERATION_COUNT] = {
-		[OPERATION_METADATA] = MSG_DOES_METADATA,
-		[OPERATION_DESCRIBE] = MSG_DOES_DESCRIBE,
-		[OPERATION_ADMIN] = MSG_DOES_ADMIN,
-		[OPERATION_NEW_CLIENT] = MSG_DOES_NEW_CLIENT,
-		[OPERATION_GROUP] = MSG_DOES_GROUP,
-		[OPERATION_HTTP] = MSG_DOES_HTTP,
-		[OPERATION_COMMAND] = MSG_DOES_COMMAND,
-		[OPERATION_RECORD] = MSG_DOES_RECORD,
-	};
-
-	if (p->kind == WORKLOAD_PRODUCE)
-		return producer_text(p);
-	if (p->kind == WORKLOAD_CONSUME)
-		return MESSAGE_OF(!p->group         ? MSG_DOES_READ
-				  : p->members == 1 ? MSG_DOES_READ_ALONE
-						    : MSG_DOES_READ_IN_GROUP,
-				  message_code(p->topic), p->members);
-	return message_make(requests[p->ask], NULL);
-}
-
-static void overview_say_acks(struct writer *w, enum acks acks, enum msg_id meaning)
-{
-	for (size_t i = 0; i < w->plan->n_workloads; i++)
-		if (w->plan->workloads[i].kind == WORKLOAD_PRODUCE &&
-		    w->plan->workloads[i].acks == acks) {
-			w_say(w, message_make(meaning, NULL));
-			return;
-		}
-}
-
-static void overview_write_clients(struct writer *w)
-{
-	if (!w->plan->n_workloads && !w->plan->n_programs)
-		return;
-	w_say(w, MESSAGE_PLAIN(S_CLIENTS));
-	overview_say_acks(w, ACKS_ALL, MSG_S_ACKS_ALL);
-	overview_say_acks(w, ACKS_LEADER, MSG_S_ACKS_ONE);
-	overview_say_acks(w, ACKS_NONE, MSG_S_ACKS_NONE);
-	w_said_paragraph(w);
-	HEAD(w, MSG_T_CLIENT, MSG_T_DOES, MSG_T_LIMIT);
-	for (size_t i = 0; i < w->plan->n_programs; i++) {
-		const struct workload_plan *p = &w->plan->programs[i];
-
-		w_table_row(w, VALUES(message_code(p->name),
-				      program_is_service(p)
-					      ? MESSAGE_PLAIN(LANE_SERVICE)
-					      : MESSAGE(DOES_PROGRAM,
-							message_code(p->target)),
-				      "—"));
-	}
-	for (size_t i = 0; i < w->plan->n_workloads; i++) {
-		const struct workload_plan *p = &w->plan->workloads[i];
-
-		w_table_row(w, VALUES(w_client(w, i), workload_text(p),
-				      workload_is_scheduled(&w->f->workloads[i])
-					      ? message_duration(p->late_after_ns)
-					      : NO_VALUE));
-	}
-}
-
-void write_setup(struct writer *w)
-{
-	w_part_begin(w, "setup");
-	w_heading(w, MSG_H_SETUP);
-	overview_write_cluster(w);
-	w_section(w, SECTION_REPLACED, DETAIL_FULL);
-	overview_write_topics(w);
-	overview_write_clients(w);
 	tree_close(w->tree);
 }
 
@@ -223,7 +64,7 @@ struct message phase_actions_text(struct writer *w, size_t phase)
 		if (a->killed.len)
 			text = MESSAGE(PECULIAR_KILLED, text,
 				       w_node_names(w, &a->killed));
-		message_list_add(&all, a->failed ? MESSAGE(ACTION_FAILED, text) : text);
+		message_list_add(&all, a->failed ? MESSAGE(STEP_FAILED, text) : text);
 	}
 	if (n > NAMES_SHOWN)
 		return MESSAGE(STORY_MORE, message_list_join(&all, "; "),
@@ -319,16 +160,18 @@ static void overview_write_phases(struct writer *w)
 
 void write_course(struct writer *w)
 {
+	struct message no_chart;
+
 	w_part_begin(w, "course");
 	w_heading(w, MSG_H_COURSE);
-	w_paragraph(w, MESSAGE_PLAIN(S_TIMES));
-	overview_write_phases(w);
-	if (w->chart)
-		tree_add(w->tree, BLOCK_FIGURE, "%s",
-			 phrase_template(MSG_CHART_ALT, w->lang))
-			->note = xstrdup(w->chart);
-	else
-		write_char_timeline(w);
-	programs_write_first_output(w);
+	if (w->is_verbose) {
+		w_paragraph(w, MESSAGE_PLAIN(S_TIMES));
+		overview_write_phases(w);
+	}
+	no_chart = figure_of_timeline(w);
+	if (no_chart.en)
+		write_char_timeline(w, no_chart);
+	if (w->is_verbose && w->plan->n_programs)
+		w_paragraph(w, MESSAGE_PLAIN(OUTPUT_TERMS));
 	tree_close(w->tree);
 }

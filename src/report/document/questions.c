@@ -1,6 +1,6 @@
-/* questions.c - the scenario's questions in their order, with their answers; or one for each fault. */
+/* questions.c - the scenario's questions with their answers, each within its step. */
 #include "report/document/sections.h"
-#include "report/sections/capture_story.h"
+#include "report/document/steps.h"
 
 #include "analyse/cluster/peculiarities.h"
 #include "base/mem.h"
@@ -166,11 +166,27 @@ static void question_say_peculiarities(struct writer *w, const struct answer_que
 {
 	struct peculiarities all = peculiarities_find(w->f);
 
-	for (size_t i = 0; i < all.len; i++)
-		if (question_is_affected(w->f, q, &all.at[i]) &&
-		    w_first_time(w, "%s", all.at[i].text.en))
-			w_say(w, MESSAGE_FILL("{0}.", peculiarity_told(&all.at[i])));
+	for (size_t i = 0; i < all.len; i++) {
+		const struct peculiarity *p = &all.at[i];
+
+		if (!question_is_affected(w->f, q, p) ||
+		    !w_first_time(w, "%s", p->text.en))
+			continue;
+		if (!w->is_verbose && w_first_time(w, "fix of %s", p->text.en))
+			w_say(w, MESSAGE(PECULIAR_LESSON, p->text, p->fix));
+		else
+			w_say(w, MESSAGE_FILL("{0}.", peculiarity_told(p)));
+	}
 	peculiarities_release(&all);
+}
+
+/* Another answer of the question may have said all that matters. */
+static bool answer_may_be_silent(const struct writer *w, const struct answer_query *q,
+				 enum answer_kind kind)
+{
+	if (kind == ANSWER_SIZES)
+		return !w->is_verbose && question_has_answer(q, ANSWER_REPLICAS);
+	return kind == ANSWER_ERRORS && question_has_answer(q, ANSWER_OUTAGE);
 }
 
 /* The sentences as one paragraph, then their evidence. */
@@ -193,7 +209,7 @@ static void question_write_answers(struct writer *w, const struct answer_query *
 		if (kind < ANSWER_COUNT)
 			answers[kind].plain(w, q);
 		if (w->said.len + w->tree->len == before && !lacks_data &&
-		    !question_names_program(w, q)) {
+		    !answer_may_be_silent(w, q, kind)) {
 			w_say(w, MESSAGE_PLAIN(NO_DATA));
 			lacks_data = true;
 		}
@@ -201,7 +217,8 @@ static void question_write_answers(struct writer *w, const struct answer_query *
 	question_say_peculiarities(w, q);
 	free(w->tree->at[paragraph_at].text);
 	w->tree->at[paragraph_at].text = strbuf_detach(&w->said);
-	answer_programs(w, q);
+	if (w->is_verbose)
+		programs_write_counts(w, q);
 }
 
 static void question_write_details(struct writer *w, struct answer_query q)
@@ -224,7 +241,7 @@ static void question_write_details(struct writer *w, struct answer_query q)
 		tree_cut(w->tree, heading_at);
 }
 
-/* `heading`: with its number if it has one. */
+/* `heading`: with its number if it has one; none: the heading of its step is enough. */
 static void question_write_section(struct writer *w, const struct question_plan *q,
 				   const char *id, struct message heading,
 				   bool has_details)
@@ -233,7 +250,8 @@ static void question_write_section(struct writer *w, const struct question_plan 
 	size_t n = phases_reached(w, q, list);
 
 	w_part_begin(w, id);
-	tree_add_heading(w->tree, 3, w_styled(w, heading), NULL);
+	if (heading.en)
+		tree_add_heading(w->tree, 3, w_styled(w, heading), NULL);
 	if (n) {
 		struct answer_query asked = answer_query_of(w, list, n);
 
@@ -249,7 +267,7 @@ static void question_write_section(struct writer *w, const struct question_plan 
 	free(list);
 }
 
-/* ---- a scenario without questions ---- */
+/* ---- a step without questions ---- */
 
 #define ANSWER_OF_KIND(name) ((struct answer_plan){.kind = (char[]){name}})
 
@@ -266,25 +284,21 @@ static bool isr_has_changed(const struct writer *w, struct span s)
 	return false;
 }
 
-/* About the phase `first`, in which something was done, and the quiet ones that follow it. */
-static void question_write_of_phase(struct writer *w, size_t first)
+static void question_write_of_step(struct writer *w, const struct run_step *step)
 {
 	struct answer_plan outage = ANSWER_OF_KIND("outage"), isr = ANSWER_OF_KIND("isr"),
 			   controller = ANSWER_OF_KIND("controller"),
 			   throughput = ANSWER_OF_KIND("throughput"), list[4];
 	struct question_plan q = {.answers = list};
-	struct span s = {w->f->phases[first].begin_ns, 0};
+	struct span s = {w->f->phases[step->first].begin_ns,
+			 w->f->phases[step->last].end_ns};
 
-	for (size_t i = first; i < w->plan->n_phases && w->f->phases[i].begun &&
-			       (i == first || !phase_actions_text(w, i).en);
-	     i++) {
+	for (size_t i = step->first; i <= step->last; i++)
 		ids_add(&q.phases, (int32_t)i);
-		s.to_ns = w->f->phases[i].end_ns;
-	}
 	list[q.n_answers++] = outage;
 	for (size_t i = 0; i < w->plan->n_workloads && q.n_answers == 1; i++)
 		if (w->f->workloads[i].perf &&
-		    w->plan->workloads[i].begin_phase == (int)first) {
+		    w->plan->workloads[i].begin_phase == (int)step->first) {
 			throughput.of = w->plan->workloads[i].name;
 			list[q.n_answers++] = throughput;
 		}
@@ -294,45 +308,95 @@ static void question_write_of_phase(struct writer *w, size_t first)
 	if (isr_has_changed(w, s))
 		list[q.n_answers++] = isr;
 	question_write_section(w, &q,
-			       message_textf("question-of-phase-%zu", first + 1).en,
-			       MESSAGE(Q_PHASE, w_phase_name(w, first)), false);
+			       message_textf("question-of-phase-%zu", step->first + 1).en,
+			       MESSAGE_NONE, false);
 	ids_release(&q.phases);
 }
 
-static void questions_write_default(struct writer *w)
-{
-	struct answer_plan settlement = ANSWER_OF_KIND("settlement");
-	struct question_plan records = {
-		.answers = &settlement, .n_answers = 1, .yes_if = (char[]){"defects"}};
+/* ---- steps and questions in their order ---- */
 
-	for (size_t i = 0; i < w->plan->n_phases; i++)
-		if (w->f->phases[i].begun && phase_actions_text(w, i).en)
-			question_write_of_phase(w, i);
-	if (findings_have_records(w->f))
-		question_write_section(w, &records, "question-of-records",
-				       MESSAGE_PLAIN(Q_RECORDS), false);
+/* The last of its phases that the run came to; -1: it names none, or none was reached. */
+static int question_last_phase(const struct writer *w, const struct question_plan *q)
+{
+	int last = -1;
+
+	for (size_t i = 0; i < q->phases.len; i++)
+		if (q->phases.id[i] > last && w->f->phases[q->phases.id[i]].begun)
+			last = q->phases.id[i];
+	return last;
+}
+
+/* How many of the first questions can stand within the steps: up to the last one about a phase, while these go forward. One
+ * without phases stays behind the question before it. */
+static size_t questions_in_steps(struct writer *w)
+{
+	struct run_step s = run_step_first(w);
+	size_t n = 0;
+
+	for (size_t i = 0; i < w->plan->n_questions; i++) {
+		int last = question_last_phase(w, &w->plan->questions[i]);
+
+		if (last < 0 && !w->plan->questions[i].phases.len)
+			continue;
+		if (last < (int)s.first)
+			break;
+		while (s.number && (int)s.last < last)
+			s = run_step_after(w, &s);
+		n = i + 1;
+	}
+	return n;
+}
+
+static void question_write_numbered(struct writer *w, size_t i)
+{
+	const struct question_plan *q = &w->plan->questions[i];
+
+	question_write_section(
+		w, q, message_textf("question-%zu", i + 1).en,
+		MESSAGE_FILL("{0}. {1}",
+			     q->id ? message_text(q->id) : message_number(i + 1),
+			     question_ask_in(q, w->lang)),
+		w->is_verbose);
+}
+
+/* Returns how many questions have been written. */
+static size_t steps_write_with_questions(struct writer *w)
+{
+	size_t n = questions_in_steps(w), next = 0;
+
+	for (struct run_step s = run_step_first(w); s.number; s = run_step_after(w, &s)) {
+		size_t end = next;
+		bool is_asked = false;
+
+		for (; end < n &&
+		       question_last_phase(w, &w->plan->questions[end]) <= (int)s.last;
+		     end++)
+			is_asked |= w->plan->questions[end].phases.len > 0;
+		write_step(w, &s);
+		if (s.has_actions && !is_asked)
+			question_write_of_step(w, &s);
+		while (next < end)
+			question_write_numbered(w, next++);
+	}
+	return next;
 }
 
 void write_questions(struct writer *w)
 {
-	size_t heading_at = w->tree->len, sections_at;
+	struct answer_plan settlement = ANSWER_OF_KIND("settlement");
+	struct question_plan records = {
+		.answers = &settlement, .n_answers = 1, .yes_if = (char[]){"defects"}};
+	bool asks_of_records = !w->plan->n_questions && findings_have_records(w->f);
+	size_t next = steps_write_with_questions(w);
 
-	w_part_begin(w, "questions");
-	w_heading(w, MSG_H_QUESTIONS);
+	if (next == w->plan->n_questions && !asks_of_records)
+		return;
+	w_part_begin(w, "whole-run");
+	w_heading(w, asks_of_records ? MSG_H_WHOLE_RUN : MSG_H_QUESTIONS);
 	tree_close(w->tree);
-	sections_at = w->tree->len;
-	for (size_t i = 0; i < w->plan->n_questions; i++) {
-		const struct question_plan *q = &w->plan->questions[i];
-
-		question_write_section(
-			w, q, message_textf("question-%zu", i + 1).en,
-			MESSAGE_FILL("{0}. {1}",
-				     q->id ? message_text(q->id) : message_number(i + 1),
-				     question_ask_in(q, w->lang)),
-			w->is_verbose);
-	}
-	if (!w->plan->n_questions)
-		questions_write_default(w);
-	if (w->tree->len == sections_at)
-		tree_cut(w->tree, heading_at);
+	if (asks_of_records)
+		question_write_section(w, &records, "question-of-records",
+				       MESSAGE_PLAIN(Q_RECORDS), false);
+	while (next < w->plan->n_questions)
+		question_write_numbered(w, next++);
 }

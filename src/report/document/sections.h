@@ -14,15 +14,18 @@
 /* overview.c */
 void write_title(struct writer *w);
 void write_goal(struct writer *w);
-void write_setup(struct writer *w);
-/* A row for each phase, and the picture. */
+
+/* The timeline; with the details, also a row for each phase. */
 void write_course(struct writer *w);
 /* "kafka1 stopped"; none: nothing was done in the phase. */
 struct message phase_actions_text(struct writer *w, size_t phase);
 /* "unavailable: `events` (15.00 s); nothing to read: `reader`", by availability_in_phase(). */
 struct message phase_states_text(struct writer *w, size_t phase, bool is_detailed);
 
-/* questions.c */
+/* setup.c */
+void write_setup(struct writer *w);
+
+/* questions.c: the steps, each with its questions. */
 void write_questions(struct writer *w);
 /* Fills `list` with the phases of a question (NULL: all) that the run came to; returns how many. */
 size_t phases_reached(const struct writer *w, const struct question_plan *q,
@@ -41,12 +44,12 @@ void write_other_findings(struct writer *w);
 /* chart.c: the timeline as a picture, drawn by gnuplot; and as characters where there is none. Kind ERR_ENVIRONMENT: gnuplot is missing, failed or took too long. */
 enum picture { PICTURE_SVG, PICTURE_PNG };
 
-/* The runs of `t` below each other, appended as the bytes of a file. */
-int chart_draw(const struct report_request *t, enum picture kind, struct strbuf *out,
-	       struct err *e);
+/* The runs of `t` below each other, appended as the bytes of a file. Without `is_verbose` it has no curves, no ISR and only the main clients. */
+int chart_draw(const struct report_request *t, enum picture kind, bool is_verbose,
+	       struct strbuf *out, struct err *e);
 
 /* The timeline in characters, with the reason why it is not drawn. */
-void write_char_timeline(struct writer *w);
+void write_char_timeline(struct writer *w, struct message why);
 
 /* print.c: appends the document as an HTML file. */
 void write_printable(const struct report_request *t, const struct tree *tree,

@@ -60,7 +60,8 @@ void w_section(struct writer *w, enum section_id id, enum detail detail)
 
 void w_say(struct writer *w, struct message m)
 {
-	strbuf_addf(&w->said, "%s%s", w->said.len ? " " : "", w_styled(w, m));
+	if (*m.en)
+		strbuf_addf(&w->said, "%s%s", w->said.len ? " " : "", w_styled(w, m));
 }
 
 void w_say_all(struct writer *w, struct sentences all)
@@ -146,22 +147,48 @@ struct message w_topic(const struct writer *w, size_t topic)
 	return message_code(w->plan->topics[topic].name);
 }
 
-struct message w_clients(const struct writer *w, const struct ids *workloads)
+struct message w_client_introduced(struct writer *w, size_t workload)
 {
+	static const enum msg_id requests[OPERATION_COUNT] = {
+		[OPERATION_METADATA] = MSG_B_DOES_METADATA,
+		[OPERATION_DESCRIBE] = MSG_B_DOES_DESCRIBE,
+		[OPERATION_ADMIN] = MSG_B_DOES_ADMIN,
+		[OPERATION_NEW_CLIENT] = MSG_B_DOES_NEW_CLIENT,
+		[OPERATION_GROUP] = MSG_B_DOES_GROUP,
+	};
+	const struct workload_plan *p = &w->plan->workloads[workload];
+
+	if (w->is_verbose || p->kind != WORKLOAD_REQUEST || !requests[p->ask] ||
+	    !w_first_time(w, "client %zu", workload))
+		return w_client(w, workload);
+	return MESSAGE_FILL("{0} ({1})", w_client(w, workload),
+			    message_make(requests[p->ask], NULL));
+}
+
+struct message w_clients_named(const struct writer *w, enum workload_kind kind,
+			       const struct message_list *names)
+{
+	static const enum msg_id words[][2] = {
+		[WORKLOAD_PRODUCE] = {MSG_WHO_PRODUCERS, MSG_B_OWN_PRODUCERS},
+		[WORKLOAD_CONSUME] = {MSG_WHO_CONSUMERS, MSG_B_OWN_CONSUMERS},
+		[WORKLOAD_REQUEST] = {MSG_WHO_CLIENTS, MSG_B_OWN_CLIENTS},
+	};
+
+	return MESSAGE_OF(words[kind][w->plan->n_programs > 0], message_list_and(names),
+			  name_form(names->len));
+}
+
+struct message w_clients(struct writer *w, const struct ids *workloads)
+{
+	enum workload_kind kind = w->plan->workloads[workloads->id[0]].kind;
 	struct message_list all = {0};
-	size_t producers = 0, consumers = 0;
 
 	for (size_t i = 0; i < workloads->len; i++) {
-		enum workload_kind kind = w->plan->workloads[workloads->id[i]].kind;
-
-		producers += kind == WORKLOAD_PRODUCE;
-		consumers += kind == WORKLOAD_CONSUME;
-		message_list_add(&all, w_client(w, (size_t)workloads->id[i]));
+		if (w->plan->workloads[workloads->id[i]].kind != kind)
+			kind = WORKLOAD_REQUEST;
+		message_list_add(&all, w_client_introduced(w, (size_t)workloads->id[i]));
 	}
-	return MESSAGE_OF(producers == all.len   ? MSG_WHO_PRODUCERS
-			  : consumers == all.len ? MSG_WHO_CONSUMERS
-						 : MSG_WHO_CLIENTS,
-			  message_list_and(&all), name_form(all.len));
+	return w_clients_named(w, kind, &all);
 }
 
 struct message w_phase_name(const struct writer *w, size_t phase)

@@ -19,9 +19,8 @@ struct writer {
 	bool is_verbose;
 	/* for paper: without a place for the reader's own words */
 	bool is_printed;
-	size_t run, n_runs;      /* which of them this is, from 0 */
-	const char *chart;       /* its picture, from the document's folder; NULL: none */
-	struct message no_chart; /* why there is none */
+	size_t run, n_runs; /* which of them this is, from 0 */
+	struct figure_shelf *figures;
 	struct tree *tree;
 	/* sentences that wait for their paragraph, see w_say() */
 	struct strbuf said;
@@ -34,6 +33,11 @@ void writer_end(struct writer *w);
 /* The text of a message in the document's language: with styles for the tree, and without. */
 const char *w_styled(const struct writer *w, struct message m);
 const char *w_plain(const struct writer *w, struct message m);
+
+/* wordings.c: the row that this document has instead of `full`. */
+enum msg_id w_wording(const struct writer *w, enum msg_id full);
+#define WORDED(w, id, ...)  MESSAGE_OF(w_wording(w, id), __VA_ARGS__)
+#define WORDED_PLAIN(w, id) message_make(w_wording(w, id), NULL)
 
 /* As a block: the heading of a chapter, a paragraph, an item of a list. */
 void w_heading(struct writer *w, enum msg_id id);
@@ -82,8 +86,13 @@ struct message w_workload_name(const struct writer *w, size_t i);
 /* The names of a workload and of a topic as code, so that they stand out in a sentence. */
 struct message w_client(const struct writer *w, size_t workload);
 struct message w_topic(const struct writer *w, size_t topic);
-/* "The producers `a` and `b`", of indices of workloads. */
-struct message w_clients(const struct writer *w, const struct ids *workloads);
+/* Without details, the first mention of a client that only sends requests says what it does. */
+struct message w_client_introduced(struct writer *w, size_t workload);
+/* "The producers `a` and `b`", of their names. Beside the user's programs they are called kchaos'. */
+struct message w_clients_named(const struct writer *w, enum workload_kind kind,
+			       const struct message_list *names);
+/* The same of indices of workloads. */
+struct message w_clients(struct writer *w, const struct ids *workloads);
 
 struct message w_phase_name(const struct writer *w, size_t phase);
 /* The number of a phase, which is "5a" where the scenario begins names in this

@@ -19,7 +19,7 @@ static enum msg_id word_of_verdict(enum verdict v, bool is_yes_if_passed)
 struct served_count {
 	size_t n, stopped, partly, paused, unknown;
 	int64_t longest_ns;
-	bool has_consumer, is_cut_short, is_passing;
+	bool is_cut_short, is_passing;
 };
 
 static void served_count_workload(struct served_count *c, const struct writer *w,
@@ -36,7 +36,7 @@ static void served_count_workload(struct served_count *c, const struct writer *w
 	c->is_cut_short |= outcome.is_cut_short;
 	c->is_passing |= outcome.is_cut_short || outcome.came_later;
 	c->n++;
-	c->has_consumer |= w->plan->workloads[i].kind == WORKLOAD_CONSUME;
+
 	c->stopped += end == AVAILABILITY_NONE || end == AVAILABILITY_NOTHING_TO_READ;
 	c->partly += end == AVAILABILITY_PARTLY;
 	c->paused += outcome.came_later || availability_is_out(sum.state) ||
@@ -55,33 +55,36 @@ static enum msg_id word_of_count(struct served_count c)
 	return c.paused ? MSG_ANSWER_AFTER_PAUSE : MSG_ANSWER_YES;
 }
 
-/* Of the workloads of its `outage` answers, without any of all. Where the user's programs change the word, they come first. */
+/* Of the workloads of its `outage` answers, without any of all. The user's programs count instead of those that stand in for them. */
 static void answer_if_served(struct writer *w, const struct answer_query *q)
 {
-	struct served_count c = {.unknown = !phases_have_ended(w, q)};
-	struct program_progress programs;
-	enum msg_id of_workloads, word;
+	struct served_count c = {.unknown = !phases_have_ended(w, q)}, stand_ins = {0};
+	struct program_progress programs = programs_progress(
+		w, q->s, question_subject_kinds(w, q));
+	enum msg_id word;
 
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		if (!w->f->workloads[i].perf && (!question_has_answer(q, ANSWER_OUTAGE) ||
 						 question_means(w, q, ANSWER_OUTAGE, i)))
-			served_count_workload(&c, w, q->s, i);
-	of_workloads = word_of_count(c);
-	programs = programs_progress(w, q->s, c.has_consumer || !c.n);
-	c.n += programs.going + programs.stopped;
-	if (c.is_passing || failover_goes_on(w->f, q->s.to_ns))
-		c.unknown += programs.stopped;
+			served_count_workload(workload_stands_in(w, i, q->s) ? &stand_ins
+									     : &c,
+					      w, q->s, i);
+	c.n += programs.going + programs.stopped + programs.idle + programs.unseen;
+	c.unknown += programs.unseen;
+	c.is_cut_short |= stand_ins.is_cut_short && !programs.going;
+	if (c.is_passing || stand_ins.is_passing || failover_goes_on(w->f, q->s.to_ns))
+		c.unknown += programs.stopped + programs.idle;
 	else
-		c.stopped += programs.stopped;
-	c.paused += programs.paused;
+		c.stopped += programs.stopped + programs.idle;
+	c.paused += programs.longest_pause_ns > 0;
 	word = word_of_count(c);
 	if (word == MSG_ANSWER_AFTER_PAUSE && programs.longest_pause_ns > c.longest_ns)
 		word = MSG_ANSWER_AFTER_TIME;
-	w_say(w, MESSAGE_OF(word, message_duration(programs.longest_pause_ns)));
+	w_say(w, WORDED(w, word, message_duration(programs.longest_pause_ns)));
 	if (c.is_cut_short && !failover_goes_on(w->f, q->s.to_ns))
 		step_say_cut_short(w, q->s.to_ns);
-	if (word != of_workloads)
-		programs_say_stalls(w, q);
+	if (!question_has_answer(q, ANSWER_OUTAGE))
+		programs_say_progress(w, q);
 }
 
 /* A bare yes would be read as a loss. */
@@ -102,7 +105,7 @@ static enum msg_id word_if_defects(const struct writer *w, const struct answer_q
 	return word;
 }
 
-/* Beside records that nobody has counted, a bare word would be read as being about these, too. */
+/* If the run has records that were not counted, the word says whose records it means. */
 static void answer_if_sound(struct writer *w, const struct answer_query *q,
 			    enum msg_id word, enum msg_id of_sound)
 {

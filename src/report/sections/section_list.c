@@ -154,7 +154,7 @@ static void section_yours(const struct report *r)
 		return;
 	report_add(r,
 		   r->detail == DETAIL_SCREEN
-			   ? story_watch_troubles(r->f)
+			   ? story_watch_troubles(r->f, true)
 			   : story_watches(r->f, r->detail == DETAIL_FULL),
 		   STYLE_WARNING);
 	if (r->detail == DETAIL_FULL)

@@ -36,6 +36,10 @@ void story_make(struct story *s, const struct findings *f);
 void story_make_within(struct story *s, const struct findings *f, size_t most_outages);
 void story_release(struct story *s);
 
+/* What the scenario says of it; NULL: that is unknown. */
+const struct action_plan *story_action_plan(const struct findings *f,
+					    const struct action_finding *a);
+
 /* "network of kafka3 limited to 200 KiB/s" */
 struct message sentence_action_done(const struct findings *f,
 				    const struct action_finding *a);

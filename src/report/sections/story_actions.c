@@ -21,8 +21,8 @@ enum { STORY_ACTIONS_SHOWN = 8 };
 /* ---- what was done ---- */
 
 /* NULL: a step of a crash loop or of a rolling restart, or an earlier version recorded it. */
-static const struct action_plan *story_action_plan(const struct findings *f,
-						   const struct action_finding *a)
+const struct action_plan *story_action_plan(const struct findings *f,
+					    const struct action_finding *a)
 {
 	const struct plan *plan = &f->run->header.plan;
 

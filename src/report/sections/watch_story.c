@@ -279,7 +279,7 @@ struct sentences story_watches_within(const struct findings *f, struct span with
 	return all;
 }
 
-struct sentences story_watch_troubles(const struct findings *f)
+struct sentences story_watch_troubles(const struct findings *f, bool with_errors)
 {
 	struct sentences all = {0};
 	size_t troubled = 0;
@@ -289,7 +289,7 @@ struct sentences story_watch_troubles(const struct findings *f)
 		    program_finished_early(f, &f->programs[i]))
 			sentences_add(&all, SENTENCE_BAD,
 				      sentence_program(f, &f->programs[i]));
-	for (size_t i = 0; i < programs_count(f); i++)
+	for (size_t i = 0; with_errors && i < programs_count(f); i++)
 		story_add_output_errors(&all, f, &f->programs[i], false);
 	for (struct subject s = {0}; watch_next_shown(f, &s);)
 		if (watch_is_troubled(&s) && troubled++ < TROUBLES_LISTED)

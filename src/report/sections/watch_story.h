@@ -19,7 +19,7 @@ struct sentences story_watches(const struct findings *f, bool details);
 /* Each group and topic within a part of the measurement. */
 struct sentences story_watches_within(const struct findings *f, struct span within);
 /* Only what a reader of the verdict must know. */
-struct sentences story_watch_troubles(const struct findings *f);
+struct sentences story_watch_troubles(const struct findings *f, bool with_errors);
 
 /* The rows ROW_YOURS are the programs, the groups and topics in which something happened, and the health of the cluster. */
 size_t watch_rows_count(const struct findings *f);

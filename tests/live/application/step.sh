@@ -47,5 +47,5 @@ if is_live; then live_run; else run run; fi
 check "the waiting does not fail the run" is "$rc" 0 run
 check "the outage has it, and says so" grep -qE 'for [2-9][0-9]\.[0-9]+ s \(including [12][0-9]\.[0-9]+ s of waiting for Enter\)' run/report.md
 check "the script that ends runs in each phase" test "$(grep -c once run/logs/script.program.log)" = 4
-check "buffered output is quoted before the fault" grep -qE '^Before the first fault, script-2 printed [0-9]+ lines' run/report.md
+check "buffered output is quoted before the fault" grep -qE '^.script-2.:$' <(sed -n '/kchaos:begin step-1/,/kchaos:end/p' run/report.md)
 live check "nothing is left" nothing_left

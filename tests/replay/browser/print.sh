@@ -38,8 +38,8 @@ keeps_colons() {
 
 check ":x: in a name does not become an emoji in Word" keeps_colons
 for lang in en ru; do
-	check "homework.$lang prints on at most 7 pages of A4, with its picture" prints homework $lang 7
-	check "with scripts on at most 9" prints scripts $lang 9
+	check "homework.$lang prints on at most 6 pages of A4, with its picture" prints homework $lang 6
+	check "with scripts on at most 7" prints scripts $lang 7
 	check "minority-outage.$lang prints on at most 3" prints minority-outage $lang 3
 done
 check "the documented line makes a .docx with picture, tables and quotations" \

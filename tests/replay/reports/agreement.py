@@ -265,7 +265,7 @@ def check_homework(r: Reports) -> Iterator[str]:
 
 def compare_each_phase(run: Path, r: Reports, seen: list[str]) -> Iterator[str]:
     facts = json.loads(r.results), json.loads((run / "run.json").read_text(encoding="utf-8"))["plan"]
-    writeup = r.document
+    writeup = r.writeup
     yield from compare_phases(r.short, r.page, writeup, *facts, seen)
     if run.name != "homework":
         return

@@ -4,7 +4,8 @@
     sentences MD            an answer has one to three sentences before its evidence
     russian MD RUN          no English but names of the run, settings and quoted lines
     quotes MD RUN           quoted lines are in the logs, as often as the document says
-    homework MD RUN         its answers have the values of results.json
+    homework MD RUN         its answers have the values of results.json; MD has the details
+    steps MD                each step has its picture, each but the first its command, and hardly a sentence a time mark
     lengths MD SCREEN       an outage is as long in its sentence as between its times, in its table and on the screen
     same HTML HTML          two renderings have the same elements and words
 """
@@ -18,7 +19,7 @@ from pathlib import Path
 FENCE = re.compile(r"^```\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 STANCE = re.compile(r"^\*\*[^*]+\*\* ")
 # Names of products, settings and codes, and the scenario's words for an operation and an action.
-KEPT_IN_RUSSIAN = re.compile(r"Kafka|kafka-python|Java-клиент|kchaos|ISR|UTC|acks|all|\w+(\.\w+)+|p\d\d|K\d\d\d|_\.\.\._|produce|stop")
+KEPT_IN_RUSSIAN = re.compile(r"Kafka|Docker|kafka-python|Java-клиент|kchaos|ISR|UTC|acks|all|\w+(\.\w+)+|p\d\d|K\d\d\d|_\.\.\._|produce|stop")
 
 
 def read(path: str) -> str:
@@ -26,8 +27,8 @@ def read(path: str) -> str:
 
 
 def prose(text: str) -> str:
-    """Without quoted output, tables, the picture and the marks of blocks."""
-    return "\n".join(line for line in FENCE.sub("", text).splitlines() if not line.startswith(("|", "<!--", "![")))
+    """Without quoted output, tables, pictures, the marks of blocks, and headings, which are the scenario's own words."""
+    return "\n".join(line for line in FENCE.sub("", text).splitlines() if not line.startswith(("|", "<!--", "![", "#")))
 
 
 def words(md: str, most: str) -> Iterator[str]:
@@ -114,6 +115,21 @@ def homework(md: str, run: str) -> Iterator[str]:
             yield f"the conclusions lack: {pattern}"
 
 
+def steps(md: str) -> Iterator[str]:
+    found = re.findall(r"^<!-- kchaos:begin step-(\d+) -->\n(.*?)^<!-- kchaos:end", read(md), re.MULTILINE | re.DOTALL)
+    if len(found) < 3:
+        yield f"{len(found)} steps"
+    for number, text in found:
+        pictures = re.findall(r"^!\[.*\]\((.*)\)$", text, re.MULTILINE)
+        if len(pictures) != 1 or "<svg" not in read(Path(md).parent / pictures[0]):
+            yield f"step {number} has the pictures {pictures}"
+        if number != "1" and not re.search(r"^(docker compose|kafka-producer-perf-test.sh) ", text, re.MULTILINE):
+            yield f"step {number} has no command"
+    marks = re.findall(r"\+\d+[.,]\d+ [sс]", prose(read(md)))
+    if len(marks) > 2:
+        yield f"time marks: {marks}"
+
+
 def seconds(length: str) -> float:
     number, unit = length.split()
     return float(number) / (1000 if unit == "ms" else 1)
@@ -122,7 +138,7 @@ def seconds(length: str) -> float:
 def lengths(md: str, screen: str) -> Iterator[str]:
     longest: dict[str, str] = {}
     n_told = 0
-    for answer in read(md).partition("## Conclusions")[0].split("\n### "):
+    for answer in read(md).partition("## All parameters")[0].split("\n### "):
         table = dict(re.findall(r"^\| `(\S+)` \| \d+ of .*\| (?:up to )?([\d.]+ m?s)[^|]*\|$", answer, re.MULTILINE))
         for length, start, end in re.findall(r"for (?:up to )?([\d.]+ m?s), from (\S+ s) to (\S+ s)", answer):
             n_told += 1
@@ -164,7 +180,7 @@ def same(one: str, other: str) -> Iterator[str]:
 
 
 if __name__ == "__main__":
-    checks = {check.__name__: check for check in (words, sentences, russian, quotes, homework, lengths, same)}
+    checks = {check.__name__: check for check in (words, sentences, russian, quotes, homework, steps, lengths, same)}
     problems = list(checks[sys.argv[1]](*sys.argv[2:]))
     for problem in problems:
         print(f"# {problem}")

@@ -15,33 +15,37 @@ passes() { "$KCHAOS" analyse -q "$1" >/dev/null; }
 check "the run passes" passes runs/homework
 "$KCHAOS" analyse -q runs/minority-outage >/dev/null
 
-for limit in homework:1800 minority-outage:600; do
+for limit in homework:700 minority-outage:450; do
 	name=${limit%:*}
 	for lang in en ru; do
 		check "$name.$lang is written" "$KCHAOS" report "runs/$name" --format md --lang $lang -o "$name.$lang.md"
 		check "$name.$lang has at most ${limit#*:} words of prose" hand_in words "$name.$lang.md" "${limit#*:}"
 		check "each answer of $name.$lang has one to three sentences" hand_in sentences "$name.$lang.md"
+		check "each step of $name.$lang has its command and its picture" hand_in steps "$name.$lang.md"
 	done
 	check "$name.ru is Russian" hand_in russian "$name.ru.md" "runs/$name"
 done
-check "each question of the assignment has its answer" hand_in homework homework.en.md runs/homework
-check "quoted lines are those of the logs" hand_in quotes homework.en.md runs/homework
+"$KCHAOS" report runs/homework --verbose -o details.md
+check "each question of the assignment has its answer" hand_in homework details.md runs/homework
+check "quoted lines are those of the logs" hand_in quotes details.md runs/homework
+check "without details, each has the same yes or no" \
+	diff <(grep -oE '^\*\*(Yes|No|Only)[^*]*' details.md) <(grep -oE '^\*\*(Yes|No|Only)[^*]*' homework.en.md)
 
 has_one_length() {
-	"$KCHAOS" report "runs/$1" --format md >lengths.md && "$KCHAOS" report "runs/$1" --format short >screen &&
+	"$KCHAOS" report "runs/$1" --format md --verbose >lengths.md && "$KCHAOS" report "runs/$1" --format short >screen &&
 		hand_in lengths lengths.md screen
 }
 for name in homework busy minority-outage; do check "an outage of $name has one length" has_one_length $name; done
 check "small numbers are words in Russian" grep -q 'Без двух узлов из трёх' homework.ru.md
-check "both languages have at most 6600 words" test "$(cat homework.{en,ru}.md | LC_ALL=C.UTF-8 wc -w)" -le 6600
+check "both languages have at most 3200 words in all" test "$(cat homework.{en,ru}.md | LC_ALL=C.UTF-8 wc -w)" -le 3200
 
 has_one_numbering() {
 	grep -q '>5a<\|>5a: ' charts/homework.en.svg && ! grep -q '[0-9] — [0-9]\|>11<' charts/homework.en.svg &&
 		grep -q '\*\*phase 5a: controller stopped\*\*' <("$KCHAOS" report runs/homework --format md --verbose)
 }
-shows_each_isr() { for size in 3 2 1; do grep -q ">\(ISR \)\?$size<" charts/homework.en.svg || return; done; }
+shows_each_isr() { for size in 3 2 1; do grep -q ">\(ISR \)\?$size<" charts/details.svg || return; done; }
 check "phases have the scenario's numbers and no others" has_one_numbering
-check "the picture names each size of the ISR" shows_each_isr
+check "with details, the timeline names each size of the ISR" shows_each_isr
 
 # A run would take minutes: `validate` reads the same file.
 cat >bin/kchaos <<SCRIPT
@@ -66,4 +70,11 @@ there_and_back() {
 	"$KCHAOS" report runs/homework --format md --verbose -o homework.en.md &&
 		"$KCHAOS" report runs/homework --format md -o homework.en.md && cmp kept homework.en.md
 }
+keeps_notes_of_earlier_release() {
+	printf '%s\n' '<!-- kchaos:begin questions -->' '## Questions' '<!-- kchaos:end questions -->' '<!-- kchaos:begin question-7 -->' old \
+		'<!-- kchaos:end question-7 -->' 'My note on the load test.' '<!-- kchaos:begin question-8 -->' old '<!-- kchaos:end question-8 -->' >mine.md
+	"$KCHAOS" report runs/homework -o mine.md &&
+		[ "$(grep -oE '^(### 4\.3|My note|## Step 5a|### 5a\.1)' mine.md | tr '\n' ,)" = '### 4.3,My note,## Step 5a,### 5a.1,' ]
+}
+check "a note in a file without steps stays with its answer" keeps_notes_of_earlier_release
 check "written with --verbose and again without, a file is as before" there_and_back

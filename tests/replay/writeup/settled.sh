@@ -29,4 +29,4 @@ check "a pause has one length" test "$(part Conclusions | grep -c '10\.91 s')" =
 
 write_up homework-scripts
 check "the conclusions have no lines of the terminal" lacks Conclusions '^- ([a-z]|Note:)|--capture'
-check "but they say what was not checked" has Conclusions 'This experiment did not check .*the records in critical'
+check "the verdict says what was not checked" has 'A Kafka cluster' 'not checked: .*the records in critical'

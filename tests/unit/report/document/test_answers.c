@@ -7,12 +7,14 @@ static struct report_kit k;
 static struct strbuf text;
 static struct answer_plan answer;
 static struct question_plan question;
+static bool has_details;
 static char kind[32], of[32], yes_if[32];
 
 static void begin(void)
 {
 	report_kit_begin(&k);
 	k.f.observed = true;
+	has_details = false;
 	text = (struct strbuf)STRBUF_INIT;
 }
 
@@ -45,7 +47,8 @@ static const char *document(enum lang lang)
 {
 	static char dir[] = "my runs/kept";
 	struct loaded_run run = {.dir = dir, .run = k.run, .f = k.f, .v = k.v};
-	struct report_request t = {.runs = &run, .len = 1, .lang = lang};
+	struct report_request t = {
+		.runs = &run, .len = 1, .lang = lang, .is_verbose = has_details};
 	struct err e = {0};
 
 	strbuf_clear(&text);
@@ -66,6 +69,10 @@ TEST(an_outage_is_one_sentence_with_its_reason)
 	ask("outage", "checkout", "served");
 	check_says(
 		LANG_EN,
+		"What?\n\n**Yes, after a pause.** The producer `checkout` was unable to write to some partitions for up to 3.80 s: at first the partition had no running leader; then the cluster was ready, but the client had yet to notice it and retry.\n\n<!-- kchaos:end");
+	has_details = true;
+	check_says(
+		LANG_EN,
 		"What?\n\n**Yes, after a pause.** The producer `checkout` was unable to write to some partitions for up to 3.80 s, from +20.30 s to +24.10 s: at first the partition had no running leader; then the cluster was ready, but the client had yet to notice it and retry.\n\n");
 	check_says(
 		LANG_RU,
@@ -83,7 +90,7 @@ TEST(an_outage_without_an_end_is_no_yes)
 	ask("outage", "checkout", "served");
 	check_says(
 		LANG_EN,
-		"**Only in part.** The producer `checkout` was unable to write to some partitions from +20.30 s to the end of the run: ");
+		"**Only in part.** The producer `checkout` was unable to write to some partitions until the end of the run: ");
 }
 
 TEST(a_question_without_a_condition_gets_neither_yes_nor_no)
@@ -114,6 +121,10 @@ TEST(without_monitoring_no_quorum_is_known)
 	ask("controller", "", "quorum");
 	check_says(
 		LANG_EN,
+		"**Yes.** kafka2 became the active controller after 2.50 s without one.");
+	has_details = true;
+	check_says(
+		LANG_EN,
 		"**Yes.** At +22.80 s, kafka2 (epoch 5; each election begins a new one) became the active controller, after 2.50 s without one.");
 	k.f.observed = false;
 	check_says(LANG_EN, "**Not known.** No answer: the run has no monitoring data.");
@@ -124,7 +135,7 @@ static const struct {
 	const char *intact, *defects;
 } records[] = {
 	{0, 0, 0,
-	 "**Yes.** All 15988 acknowledged records of kchaos' client `checkout` (warm-up included)",
+	 "**Yes.** All 15988 acknowledged records of kchaos' client `checkout` are there, once and in order.",
 	 "**No.** All"},
 	{3, 0, 0, "**No.** checkout: 3 of 15988 acknowledged records were lost.",
 	 "**Yes.** checkout: 3"},
@@ -155,7 +166,7 @@ TEST(replicas_that_were_not_compared_are_not_the_same)
 TEST(all_is_well_only_if_it_was_seen)
 {
 	ask("health", "", "healthy");
-	check_says(LANG_EN, "**No.** At +80.00 s 2 of 6 replicas were out of sync.");
+	check_says(LANG_EN, "**No.** In the end, 2 of 6 replicas were out of sync.");
 	k.phases[1].isr_end.in_sync = 6;
 	check_says(LANG_EN, "**Not known.** ");
 }
@@ -180,20 +191,50 @@ TEST(refusals_in_the_log_answer_for_their_topic_only)
 	ask("errors", "checkout", "");
 	check_says(
 		LANG_EN,
+		"By its log, kafka2 refused writes with `NotEnoughReplicasException`.");
+	has_details = true;
+	check_says(
+		LANG_EN,
 		"kafka2 refused writes 54 times in these phases with `NotEnoughReplicasException`");
 	check_says(LANG_EN, "```\nNotEnoughReplicasException: too few\n```");
+	has_details = false;
 	row.topic = other;
 	ck_assert_ptr_null(strstr(document(LANG_EN), "NotEnoughReplicas"));
 }
 
-TEST(a_scenario_without_questions_gets_one_for_each_fault)
+TEST(a_step_has_its_command_its_cluster_and_an_answer)
 {
 	check_says(
 		LANG_EN,
-		"### What happened in the phase “outage”?\n\nThe producer `checkout` was unable");
+		"## Phase 2: outage\n\n```\n# kchaos did the same through the API of Docker:\ndocker compose kill kafka1\n");
+	check_says(LANG_EN,
+		   "question-of-phase-2 -->\nThe producer `checkout` was unable");
+	check_says(LANG_EN, "## The whole run");
 	check_says(LANG_EN, "### Was anything lost, duplicated or reordered?");
-	ck_assert_ptr_null(strstr(document(LANG_EN), "“steady”"));
+	ck_assert_ptr_null(strstr(document(LANG_EN), "question-of-phase-1"));
 	ck_assert_ptr_null(strstr(document(LANG_EN), "## Chronology"));
+}
+
+TEST(a_failed_action_is_not_shown_as_a_command)
+{
+	k.actions[0].failed = true;
+	check_says(LANG_EN, "**Done:** kafka1 killed (the action failed).");
+	ck_assert_ptr_null(strstr(document(LANG_EN), "docker compose"));
+}
+
+TEST(a_question_about_an_earlier_step_is_not_put_under_a_later_one)
+{
+	static int32_t steady[] = {0};
+	struct question_plan both[2];
+
+	ask("outage", "checkout", "served");
+	both[0] = both[1] = question;
+	both[1].phases = (struct ids){steady, 1};
+	k.run.header.plan.questions = both;
+	k.run.header.plan.n_questions = 2;
+	check_says(LANG_EN, "## Questions and answers");
+	ck_assert(strstr(text.buf, "### 1. ") < strstr(text.buf, "## Questions and"));
+	ck_assert(strstr(text.buf, "### 2. ") > strstr(text.buf, "## Questions and"));
 }
 
 TEST(the_commands_have_the_seed_and_the_whole_path)

@@ -1,0 +1,105 @@
+#include "report/document/figures.h"
+
+#include "base/base64.h"
+#include "base/file.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "report/document/sections.h"
+
+/* A run with more steps than this is no assignment, and each picture costs a pass over its events. */
+enum { STEPS_DRAWN = 30 };
+
+static bool figures_have_place(const struct figure_shelf *shelf)
+{
+	return shelf->file || shelf->medium != MEDIUM_MARKDOWN;
+}
+
+/* "charts/timeline.svg", of the second run "charts/timeline-2.svg", of a step "charts/step-3.svg". Beside another file than
+ * report.md, they begin with its name: "charts/notes.svg", "charts/notes-step-3.svg". `step` 0: the timeline. */
+static const char *figure_name(const struct writer *w, size_t step)
+{
+	const char *base = path_last(w->figures->file);
+	int n = (int)strlen(base) - (str_ends(base, ".md") ? (int)strlen(".md") : 0);
+	bool is_report = n == (int)strlen("report") && str_starts(base, "report");
+	struct message name = MESSAGE_NONE;
+
+	if (!is_report)
+		name = message_textf("%.*s", n, base);
+	else if (!step)
+		name = message_text("timeline");
+	if (w->run > 0)
+		message_append(&name, "-", message_number(w->run + 1));
+	if (step)
+		message_append(&name, "-", message_textf("step-%zu", step));
+	return message_textf("charts/%s.svg", name.en).en;
+}
+
+static const char *figure_save(const struct writer *w, size_t step,
+			       const struct strbuf *svg)
+{
+	struct figure_shelf *shelf = w->figures;
+	const char *name = figure_name(w, step);
+	char *dir = path_dir(shelf->file), *path = path_join(dir, name);
+	char *charts = path_dir(path);
+
+	if (shelf->rc == 0)
+		shelf->rc = file_make_dirs(charts, shelf->e);
+	if (shelf->rc == 0)
+		shelf->rc = file_write_atomic(path, strbuf_text(svg), svg->len, shelf->e);
+	free(charts);
+	free(path);
+	free(dir);
+	return name;
+}
+
+static void figure_add(struct writer *w, size_t step, enum picture kind,
+		       const struct strbuf *bytes, struct message text)
+{
+	struct strbuf address = STRBUF_INIT;
+
+	if (w->figures->medium == MEDIUM_MARKDOWN) {
+		strbuf_addstr(&address, figure_save(w, step, bytes));
+	} else {
+		strbuf_addf(&address, "data:image/%s;base64,",
+			    kind == PICTURE_PNG ? "png" : "svg+xml");
+		base64_add(&address, strbuf_text(bytes), bytes->len);
+	}
+	tree_add(w->tree, BLOCK_FIGURE, "%s", w_styled(w, text))->note = strbuf_detach(
+		&address);
+}
+
+struct message figure_of_timeline(struct writer *w)
+{
+	enum picture kind = w->figures->medium == MEDIUM_WORD ? PICTURE_PNG : PICTURE_SVG;
+	struct report_request one = {.runs = w->loaded, .len = 1, .lang = w->lang};
+	struct strbuf bytes = STRBUF_INIT;
+	struct err why = {0};
+	int rc;
+
+	if (!figures_have_place(w->figures))
+		return MESSAGE_PLAIN(NO_FILE);
+	rc = chart_draw(&one, kind, w->is_verbose, &bytes, &why);
+	if (rc == 0)
+		figure_add(w, 0, kind, &bytes, MESSAGE_PLAIN(CHART_ALT));
+	strbuf_release(&bytes);
+	return rc == 0 ? MESSAGE_NONE : message_recorded(why.msg);
+}
+
+/* Without a program that makes a PNG, Word gets the SVG, which it shows since its version of 2016. */
+bool figure_of_cluster(struct writer *w, struct picture_moment m, size_t step)
+{
+	struct strbuf svg = STRBUF_INIT, png = STRBUF_INIT;
+	struct err ignored = {0};
+	bool is_png;
+
+	if (!figures_have_place(w->figures) || step > STEPS_DRAWN)
+		return false;
+	cluster_picture_svg(w->f, m, w->lang, &svg);
+	is_png = w->figures->medium == MEDIUM_WORD &&
+		 cluster_picture_png(&svg, &png, &ignored) == 0;
+	figure_add(w, step, is_png ? PICTURE_PNG : PICTURE_SVG, is_png ? &png : &svg,
+		   cluster_picture_summary(w->f, m));
+	strbuf_release(&png);
+	strbuf_release(&svg);
+	return true;
+}
