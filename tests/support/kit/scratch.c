@@ -7,10 +7,17 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#define IN_TMP "/tmp/kchaos-unit-XXXXXX"
-
 static char *top; /* NULL: none */
 static pid_t owner;
+
+/* Tests make sockets, whose paths must be short, and that of macOS' TMPDIR is not. */
+static char *in_temporary_folder(void)
+{
+	const char *folder = getenv("TMPDIR");
+	bool is_short = folder && *folder == '/' && strlen(folder) <= strlen("/dev/shm");
+
+	return xasprintf("%s/kchaos-unit-XXXXXX", is_short ? folder : "/tmp");
+}
 
 static char *make(char *name)
 {
@@ -30,7 +37,7 @@ static int remove_one(const char *path, UNUSED const struct stat *st, UNUSED int
 
 void scratch_begin(void)
 {
-	top = make(xstrdup(IN_TMP));
+	top = make(in_temporary_folder());
 	owner = getpid();
 }
 
@@ -46,5 +53,5 @@ void scratch_end(void)
 
 char *scratch_dir(void)
 {
-	return make(top ? xasprintf("%s/XXXXXX", top) : xstrdup(IN_TMP));
+	return make(top ? xasprintf("%s/XXXXXX", top) : in_temporary_folder());
 }

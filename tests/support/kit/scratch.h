@@ -13,7 +13,7 @@ void scratch_begin(void);
 /* Removes everything; in a child of the process that began, nothing. */
 void scratch_end(void);
 
-/* A fresh folder; free the path. In a program that never began it is one in /tmp, and stays. */
+/* A fresh folder; free the path. In a program that never began it stays. */
 char *scratch_dir(void);
 
 #endif

@@ -18,6 +18,8 @@ from parts import BUILD, TOP, Part
 
 LANES = int(os.environ.get("LANES", "2"))
 IS_VERBOSE = bool(os.environ.get("V"))
+# Parts without a cluster make and remove many small files, which costs less here than on a disk.
+IN_MEMORY = "/dev/shm"
 MAKE_BED = Part("tests/live/hosts/remake.sh", "all", 60)
 REMOVE_BED = Part("tests/live/hosts/leave.sh", "all", 20)
 
@@ -34,6 +36,14 @@ class Outcome:
 Listener = Callable[[Part, bool], None]
 
 
+def has_room_in_memory() -> bool:
+    """Tests run programs from their folders. In a container the folder is usually small, and forbids that."""
+    if not os.access(IN_MEMORY, os.W_OK):
+        return False
+    system = os.statvfs(IN_MEMORY)
+    return system.f_bavail * system.f_frsize > 2 << 30 and not system.f_flag & os.ST_NOEXEC
+
+
 def environment_of(part: Part) -> dict[str, str]:
     """Accepted texts name the default image, and some tests call programs at the paths that they have in Apache's."""
     own = {"BUILD": str(BUILD), "KCHAOS": str(BUILD / "kchaos"), "KEEP_FAILED": str(TOP / "runs" / "failed-tests")}
@@ -43,6 +53,8 @@ def environment_of(part: Part) -> dict[str, str]:
     is_foreign = re.search("confluentinc|bitnami", environment.get("KAFKA_IMAGE", ""))
     if part.group in ("unit", "replay") or ("apache" in part.needs and is_foreign):
         environment.pop("KAFKA_IMAGE", None)
+    if part.group in ("unit", "replay") and has_room_in_memory():
+        environment = {"TMPDIR": IN_MEMORY, "TEMP": IN_MEMORY, **environment}  # the library check reads TEMP
     return environment
 
 
