@@ -16,8 +16,9 @@ services:
     healthcheck: {test: command -v kafka-topics.sh, interval: 1s}
     environment:
       KAFKA_KRAFT_CLUSTER_ID: kchaosAAAAAAAAAAAAAA1A
-      KAFKA_HEAP_OPTS: -Xmx256m
-      KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
+      KAFKA_HEAP_OPTS: -Xms256m -Xmx256m
+      KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=4
+      KAFKA_CFG_LOG_CLEANER_DEDUPE_BUFFER_SIZE: 8388608
       KAFKA_CFG_NODE_ID: 0
       KAFKA_CFG_PROCESS_ROLES: controller,broker
       KAFKA_CFG_CONTROLLER_QUORUM_VOTERS: 0@kafka:9093

@@ -8,7 +8,10 @@ set -uo pipefail
 # The helper image has a shell and Perl.
 tools=$("$top/compose/image/helper.sh" --print) || exit 1
 
+# The first two lines continue the environment of the node, and make its start cheaper.
 cat "$here/smallest.yaml" - >"$work/compose.yaml" <<YAML
+      KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=4
+      KAFKA_LOG_CLEANER_DEDUPE_BUFFER_SIZE: 8388608
   other: {image: "$tools", command: [sh, -c, "echo no database; exit 5"]}
   shop: {image: "\${SHOP_IMAGE:-$tools}", command: [perl, -MIO::Socket::INET, -e, "\${SHOP}"]}
 YAML

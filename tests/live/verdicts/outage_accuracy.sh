@@ -1,5 +1,5 @@
 #!/bin/bash
-# Truth: all nodes are paused for 5 s under 100 records a second. The outage must start and end within 50 ms of the
+# Truth: all nodes are paused for 3 s under 100 records a second. The outage must start and end within 50 ms of the
 # time in which the engine did that: from the request to the engine's own event, which it stamps afterwards.
 # The cluster has one node. Several would elect a controller and catch up afterwards, which can prolong the outage.
 # Covers: src/load/ src/observe/engine_watch
