@@ -2,7 +2,7 @@
 
 from bisect import bisect_left
 from collections import Counter
-from functools import cached_property
+from functools import cache, cached_property
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -48,6 +48,7 @@ class Service:
         self.transactions = run.asked(workload) if has_transactions(workload) else []
         self.started = self.find_start()
         self.rows = sorted(self.read_rows())
+        self.due = cache(self.find_due)
 
     def find_start(self) -> int:
         """With `started: false`, nothing is due before its first client."""
@@ -103,10 +104,12 @@ class Service:
         is_open = row.done == FOREVER or self.has_no_acks
         return is_open and row.due + self.late_after > self.run.measurement.end
 
-    def due(self, period: Period) -> list[Sent]:
+    def find_due(self, period: Period) -> list[Sent]:
         begin, end = (bisect_left(self.rows, (at,)) for at in (period.begin, period.end))
-        waits = self.run.user_waits
-        return [row for row in self.rows[begin:end] if not row.warm and not any(a <= row.due < b for a, b in waits)]
+        rows = [row for row in self.rows[begin:end] if not row.warm]
+        for a, b in self.run.user_waits:
+            rows = [row for row in rows if not a <= row.due < b]
+        return rows
 
     def fates(self, period: Period) -> Counter[str]:
         return Counter(self.fate(row) for row in self.due(period))

@@ -121,9 +121,11 @@ judge_minimum_raised() {
 }
 
 names=${QUESTIONS:-$(basename -s .yaml "$here"/questions/*.yaml)}
+folders=()
 for name in ${names//,/ }; do
 	run "$name" "$here/questions/$name.yaml"
 	"judge_${name//-/_}"
-	python3 "$top/tests/generated/random/check.py" "$work/$name" || failed=1
+	folders+=("$work/$name")
 done
+python3 "$top/tests/generated/random/check.py" "${folders[@]}" || failed=1
 live check "nothing of it is left" nothing_left

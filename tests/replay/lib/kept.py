@@ -113,8 +113,10 @@ def make(name, shapes, scratch):
             continue
         if shape in ANALYSED:
             made = analyse(name, scratch)
-        elif shape in USUAL:
+        elif shape in USUAL and name in names():
             made = tell_many(run, USUAL, scratch)
+        elif shape in USUAL:  # few tests read the page for paper, whose chart costs as much as all the rest
+            made = tell_many(run, [x for x in USUAL if x != "en.print" or x in shapes], scratch)
         else:
             made = {shape: scratch / shape}
             made[shape].write_bytes(tell(name, shape))
