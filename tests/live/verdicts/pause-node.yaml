@@ -8,12 +8,11 @@ workloads:
   leader-only: {produce: truth, rate: 100/s, acks: 1}
 phases:
   - name: steady
-    for: 2s
+    for: 4s    # so that the up to four records that linger at the pause stay out of the usual p99
   - name: frozen
     do:
-      - wait: 200ms    # Records linger. Those of the first phase say what latency is usual, so the pause must hit none.
       - pause: all
-    for: 3200ms
+    for: 3s
   - name: thawed
     do:
       - unpause: paused
