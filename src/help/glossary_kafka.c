@@ -7,9 +7,9 @@ const struct glossary_row kafka_concepts[] = {
 	{"cluster", "ClusterId",
 	 "the Kafka nodes that work together: brokers, which store the data, and controllers, "
 	 "which decide who does what"},
-	{"node", "NodeId|roles",
-	 "one Kafka process, in one container. It is a broker, a controller or both (a combined "
-	 "node); process.roles decides"},
+	{"node", "NodeId|roles|combined node|dedicated controller|dedicated broker",
+	 "one Kafka process, in one container. A dedicated broker or dedicated controller has "
+	 "only that role, a combined node has both; process.roles decides"},
 	{"broker", NULL,
 	 "a node that stores partitions and serves producers and consumers"},
 	{"controller", "active controller|quorum leader|LeaderId",

@@ -123,15 +123,17 @@ const struct glossary_row result_concepts[] = {
 	 "say nothing about the cluster"},
 	{"unexplained", NULL,
 	 "no action of the scenario accounts for this outage"},
-	{"timeline", "chronology",
+	{"path", NULL,
+	 "the topics, services and tables that the ids of requests pass through"},
+	{"timeline", "chronology|nodes down",
 	 "what each node and workload went through, along the seconds since the first phase "
-	 "began"},
+	 "began. Its row `nodes down` names the stopped or paused ones"},
 	{"monitoring", "gap",
 	 "kchaos asks each node for its state several times a second; in a gap it got no answers "
 	 "in time, so the state is unknown"},
-	{"last known state", "stale",
+	{"last known state", "stale|1?|2?|3?|4?|5?",
 	 "the nodes could not confirm it: no broker responded, or there was no controller to "
-	 "update it"},
+	 "update it. `3?` is such an ISR of 3"},
 	{"measurement", NULL,
 	 "the time from the start of the first phase to the end of the last one; results cover "
 	 "only this time"},

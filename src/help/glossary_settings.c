@@ -18,7 +18,8 @@ const struct glossary_row setting_concepts[] = {
 	 "copies"},
 	{"unclean.leader.election.enable", NULL,
 	 "of a topic: may a replica that is not in the ISR become the leader? true ends an "
-	 "outage at the price of lost records"},
+	 "outage at the price of lost records. Its default for all topics belongs on the "
+	 "controllers, as `kchaos run unclean-role` shows"},
 	{"retention.ms", "retention.bytes|log.retention.hours",
 	 "of a topic: the age, or the size of a partition, beyond which the oldest records are "
 	 "deleted, whether or not a consumer has read them"},
@@ -70,7 +71,7 @@ const struct glossary_row setting_concepts[] = {
 	 "of a node or a client: how long it waits for a new connection"},
 	{"auto.leader.rebalance.enable", NULL,
 	 "of the controllers: do they give partitions back to their preferred leaders by "
-	 "themselves?"},
+	 "themselves? `kchaos run rebalance-role` shows that brokers ignore it"},
 	{"leader.imbalance.check.interval.seconds", NULL,
 	 "of the controllers: how often they give partitions back to their preferred leaders"},
 	{"unclean.leader.election.interval.ms", NULL,

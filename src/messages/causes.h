@@ -163,6 +163,8 @@
 	X(POLL_WAS_OVERDUE, "{0} had left its group {1} {1:time|times}, because it did not poll within max.poll.interval.ms", \
 	  "{0} не запросил записи за max.poll.interval.ms и вышел из группы {1} {1:раз|раза|раз}") \
 	X(KILLED_AFTER_GRACE, "got SIGKILL after {0}", "получил SIGKILL через {0}") \
+	X(EFFECT_FROM, "in effect only from {0}", "вступило в силу только в {0}") \
+	X(REQUESTED_AT, "requested at {0}", "запрошено в {0}") \
 	X(WAS_IN_RACK, "in rack {0}", \
 	  "в стойке {0}") \
 	X(TRANSACTIONS_OF, "the transactions of {0}", \

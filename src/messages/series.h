@@ -35,6 +35,11 @@
 	X(SERIES_COMPARED, "{0} against {1}: {2}", "{0} по сравнению с {1}: {2}") \
 	X(SERIES_ONE_RUN, "one run does not show the spread; use --repeat", "один прогон не показывает разброса; нужен --repeat") \
 	X(SERIES_NO_DIFFERENCE, "no difference is larger than the spread", "ни одно различие не превышает разброса") \
+	X(SERIES_ROLE_BROKERS, "{0} belongs on the brokers: it had its effect in every run there, and in none on the controllers", "{0} нужно задавать на брокерах: там настройка подействовала во всех прогонах, а на контроллерах ни в одном") \
+	X(SERIES_ROLE_CONTROLLERS, "{0} belongs on the controllers: it had its effect in every run there, and in none on the brokers", "{0} нужно задавать на контроллерах: там настройка подействовала во всех прогонах, а на брокерах ни в одном") \
+	X(SERIES_ROLE_EITHER, "the expectations hold with {0} on either role, so they may not depend on it", "ожидания выполняются с {0} на любой из ролей и, возможно, от этой настройки не зависят") \
+	X(SERIES_ROLE_NEITHER, "{0} did not have the expected effect on the brokers alone, nor on the controllers alone", "настройка {0} не дала ожидаемого эффекта ни на одних брокерах, ни на одних контроллерах") \
+	X(SERIES_ROLE_OPEN, "the role that needs {0} is unknown: all runs of a role must pass or all fail, and at least two", "неизвестно, какой роли нужна настройка {0}: прогонов каждой роли должно быть не меньше двух, и все успешные или все неуспешные") \
 	X(SERIES_METHOD, "The variants took turns, and had the same seed in each round. A value counts as better or worse only if the difference is larger than its spread between runs.", "Варианты запускались по очереди, с одним и тем же seed в каждом круге. Величина считается лучше или хуже, только если различие больше её разброса между прогонами.")
 /* clang-format on */
 

@@ -300,6 +300,7 @@ static const struct json_member plan_rows[] = {
 	PLAN(UINT64, seed),
 	MEMBER_OPTIONAL(BOOL, struct plan, capture),
 	MEMBER_OPTIONAL(BOOL, struct plan, allows_redelivery),
+	MEMBER_OPTIONAL(BOOL, struct plan, asks_role),
 	MEMBER_OPTIONAL(TEXT, struct plan, ignored),
 	MEMBER_ROW("accept", SOME_LIST, true, offsetof(struct plan, accepted),
 		   offsetof(struct plan, n_accepted), &accepted_layout, NULL),

@@ -10,6 +10,8 @@
 #include "scenario/overrides.h"
 #include "scenario/secrets.h"
 
+#include <sys/stat.h>
+
 enum { NAME_MAX_CHARS = 64, TITLE_MAX_CHARS = 200 };
 
 static const struct bound scenario_bounds[] = {
@@ -165,6 +167,22 @@ static void read_ignored(struct build *b, const struct ynode *list)
 	strbuf_release(&names);
 }
 
+static bool is_unplaced_setting(const char *text)
+{
+	size_t name_len = strcspn(text, ":=");
+
+	return name_len > 0 && text[name_len] == '=';
+}
+
+static void read_role_setting(struct build *b, const struct ynode *root, const char *text)
+{
+	b->plan->asks_role = text != NULL;
+	if (text && !is_unplaced_setting(text))
+		diags_report(
+			b->diags, CODE_WRONG_SHAPE, ynode_get(root, "which_role"),
+			"'which_role' must be a setting of nodes with a value, such as auto.leader.rebalance.enable=false");
+}
+
 static void read_top(struct build *b, struct scenario *s, const struct ynode *root)
 {
 	struct plan *plan = b->plan;
@@ -179,6 +197,7 @@ static void read_top(struct build *b, struct scenario *s, const struct ynode *ro
 	plan->allows_redelivery = strcmp(params_text(&p, "delivery", ""),
 					 "at-least-once") == 0;
 	read_ignored(b, ynode_get(root, "ignore"));
+	read_role_setting(b, root, params_text(&p, "which_role", NULL));
 	plan->prefix = xstrdup_or_null(params_text(&p, "prefix", NULL));
 	if (params_get(&p, "name"))
 		scenario_check_name(b, ynode_get(root, "name"), plan->name,
@@ -441,4 +460,27 @@ int scenario_read_tree(struct yaml_doc *doc, const char *path, const char *text,
 	names_trim_keys(doc, doc->root);
 	names_mend(doc->root);
 	return 0;
+}
+
+char *scenario_role_setting(const char *path)
+{
+	struct yaml_doc doc = {0};
+	struct diags ignored = DIAGS_INIT;
+	char *setting = NULL;
+	struct stat st;
+
+	/* A pipe can be read only once. */
+	if (stat(path, &st) == 0 && S_ISREG(st.st_mode) &&
+	    scenario_read_tree(&doc, path, NULL, &ignored) == 0 &&
+	    ynode_key(doc.root, "which_role")) {
+		const struct ynode *value;
+
+		scenario_expand(&doc, scenario_environment, NULL, &ignored);
+		value = ynode_get(doc.root, "which_role");
+		if (ynode_is_scalar(value) && is_unplaced_setting(value->text))
+			setting = xstrdup(value->text);
+	}
+	yaml_release(&doc);
+	diags_release(&ignored);
+	return setting;
 }

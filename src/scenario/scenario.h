@@ -120,6 +120,9 @@ void scenario_allow_distance(struct scenario *s, const struct topology *t);
 int scenario_read_tree(struct yaml_doc *doc, const char *path, const char *text,
 		       struct diags *d);
 
+/* Reads only `which_role` of a file. NULL: it has none, or one that scenario_load() refuses. Caller frees. */
+char *scenario_role_setting(const char *path);
+
 /* Reads only `cluster.client` of a file. */
 int scenario_load_client(const char *path, struct client_config *out, struct err *e);
 

@@ -13,6 +13,8 @@ const struct field scenario_fields[] = {
 	{"about", FIELD_PROSE, 0, NULL, NULL,
 	 "description of the scenario, in one or two sentences"},
 	{"question", FIELD_PROSE, 0, NULL, NULL, "the question that a run answers"},
+	{"which_role", FIELD_TEXT, 0, NULL, NULL,
+	 "NAME=VALUE to try on the brokers only, then on the controllers only"},
 	{"cluster", FIELD_MAP, FIELD_REQUIRED, NULL, NULL, "the cluster under test"},
 	{"seed", FIELD_INT, 0, NULL, NULL,
 	 "seed of all random choices; default: a new one, which is printed and recorded"},

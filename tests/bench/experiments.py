@@ -21,6 +21,7 @@ HEAD = """\
 
 A scenario passes if Kafka does what it expects. Some are made to lose records, so they pass with a loss:
 `held-back-replica`, `power-cut` and `unclean-election` even with `acks=all`.
+`rebalance-role` and `unclean-role` are [series](series.md#which-role-needs-a-setting), and have no row.
 
 Each row is one run of `make experiments`; another run gives other times.
 Machine: {machine}. All nodes and kchaos run on it.

@@ -32,6 +32,8 @@ names=("$@")
 [ $# -gt 0 ] || for file in scenarios/*.yaml; do names+=("$(basename "$file" .yaml)"); done
 runs=() failed=0
 for name in "${names[@]}"; do
+	# A series has no row.
+	grep -qs '^which_role:' "scenarios/$name.yaml" && continue
 	echo "$name ..." >&2
 	if dir=$(if [ "${RUNS:-}" ]; then recorded "$name"; else run "$name"; fi); then
 		runs+=("$dir")

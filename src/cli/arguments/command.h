@@ -182,6 +182,7 @@ struct cli {
 	/* The scenario as a command has just written it; another kchaos may have replaced its file. NULL: it is read. */
 	const char *scenario_text;
 	bool ends_at_timeout; /* as in struct run_opts */
+	bool is_in_series;    /* it is one run of several */
 	/* Gets the plan as a run has left it; NULL: nobody. */
 	void (*after_run)(void *arg, const struct plan *plan);
 	void *after_run_arg;

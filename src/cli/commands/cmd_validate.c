@@ -115,7 +115,7 @@ static int cmd_validate_file(const struct cli *cli, const char *file, struct dia
 			     struct err *e)
 {
 	struct variants variants;
-	int rc = variants_parse(&cli->varied, &variants, e);
+	int rc = variants_of_scenario(cli, file, &variants, e);
 
 	for (size_t i = 0; rc == 0 && i < variants.len; i++) {
 		struct cli single = series_single_cli(cli, &variants.at[i]);

@@ -83,6 +83,7 @@ struct cli series_single_cli(const struct cli *cli, const struct text_list *sets
 
 	run.count[OPTION_VARY] = run.count[OPTION_REPEAT] = run.count[OPTION_TRY_FIXES] =
 		0;
+	run.is_in_series = true;
 	run.after_run = NULL;
 	run.sets = (struct text_list){0};
 	text_list_copy(&run.sets, &cli->sets);

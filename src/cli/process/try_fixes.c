@@ -235,6 +235,10 @@ int experiment_check_fixes(const struct cli *cli, struct err *e)
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
 			"'--try-fixes' chooses its own variants: omit '--vary' and '--repeat'");
+	if (experiment_asks_role(cli))
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"'--try-fixes' and the scenario's 'which_role' each choose the variants: omit one of them");
 	if (experiment_check_options(cli, OPTION_TRY_FIXES, e) < 0)
 		return -1;
 	return experiment_check_fixes_cluster(!cli->count[OPTION_ADOPT], e);

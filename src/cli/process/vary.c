@@ -7,8 +7,10 @@
 #include "cli/output/run_document.h"
 #include "cli/output/series_output.h"
 #include "record/writer.h"
+#include "scenario/scenario.h"
 
-enum { USUAL_ROUNDS = 3 };
+/* The answer to `which_role` rests on verdicts, which vary less than times. */
+enum { USUAL_ROUNDS = 3, ROLE_ROUNDS = 2 };
 
 /* ---- the variants ---- */
 
@@ -106,6 +108,44 @@ int variants_parse(const struct text_list *varied, struct variants *out, struct 
 	return rc;
 }
 
+/* NULL: the scenario has no `which_role`, or --vary takes its place. Caller frees. */
+static char *vary_role_setting(const struct cli *cli, const char *scenario)
+{
+	struct err ignored = {0}; /* it is reported when the scenario is opened */
+	char *path, *setting;
+
+	if (cli->is_in_series || cli->scenario_text || cli->varied.len || !scenario)
+		return NULL;
+	path = scenario_find(scenario, &ignored);
+	setting = path ? scenario_role_setting(path) : NULL;
+	free(path);
+	return setting;
+}
+
+bool experiment_asks_role(const struct cli *cli)
+{
+	char *setting = vary_role_setting(cli, cli->n_args ? cli->args[0] : NULL);
+	bool asks = setting != NULL;
+
+	free(setting);
+	return asks;
+}
+
+int variants_of_scenario(const struct cli *cli, const char *scenario,
+			 struct variants *out, struct err *e)
+{
+	char *setting = vary_role_setting(cli, scenario);
+
+	if (!setting)
+		return variants_parse(&cli->varied, out, e);
+	*out = (struct variants){.len = ARRAY_LEN(series_roles)};
+	for (size_t i = 0; i < out->len; i++)
+		*GROW(out->at[i].items, out->at[i].len) = xasprintf(
+			"%s:%s", series_roles[i], setting);
+	free(setting);
+	return 0;
+}
+
 /* ---- the series ---- */
 
 struct varied_series {
@@ -118,7 +158,8 @@ struct varied_series {
 	size_t errors;
 };
 
-int experiment_check_options(const struct cli *cli, enum option own, struct err *e)
+/* `cause` makes several runs; `dashes` stand before it. */
+static int vary_refuse_single(const struct cli *cli, const char *dashes, const char *cause, struct err *e)
 {
 	static const enum option single[] = {OPTION_KEEP, OPTION_STEP, OPTION_REHEARSE,
 					     OPTION_JSON};
@@ -127,9 +168,14 @@ int experiment_check_options(const struct cli *cli, enum option own, struct err 
 		if (cli->count[single[i]])
 			return err_set(
 				e, CODE_OPTIONS_TOGETHER,
-				"'--%s' is for a single run, and '--%s' makes several: omit one of them",
-				cli_options[single[i]].name, cli_options[own].name);
+				"'--%s' is for a single run, and '%s%s' makes several: omit one of them",
+				cli_options[single[i]].name, dashes, cause);
 	return 0;
+}
+
+int experiment_check_options(const struct cli *cli, enum option own, struct err *e)
+{
+	return vary_refuse_single(cli, "--", cli_options[own].name, e);
 }
 
 /* The caller releases the variants in any case. */
@@ -137,11 +183,13 @@ static int vary_read_options(const struct cli *cli, struct variants *variants,
 			     int64_t *rounds, struct err *e)
 {
 	const char *repeat = cli->value[OPTION_REPEAT];
+	bool asks_role = experiment_asks_role(cli);
+	enum option own = cli->varied.len ? OPTION_VARY : OPTION_REPEAT;
 
-	*rounds = USUAL_ROUNDS;
-	if (experiment_check_options(cli, cli->varied.len ? OPTION_VARY : OPTION_REPEAT,
-				     e) < 0 ||
-	    variants_parse(&cli->varied, variants, e) < 0)
+	*rounds = asks_role ? ROLE_ROUNDS : USUAL_ROUNDS;
+	if ((asks_role ? vary_refuse_single(cli, "", "which_role", e)
+		       : experiment_check_options(cli, own, e)) < 0 ||
+	    variants_of_scenario(cli, cli->n_args ? cli->args[0] : NULL, variants, e) < 0)
 		return -1;
 	if (repeat &&
 	    (!str_to_int(repeat, rounds) || *rounds < 1 || *rounds > SERIES_RUNS_MAX ||

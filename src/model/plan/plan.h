@@ -402,6 +402,8 @@ struct plan {
 	bool capture; /* the traffic between clients and brokers is observed */
 	/* `delivery: at-least-once`: ids that a reader has processed again are no duplicates */
 	bool allows_redelivery;
+	/* `which_role`: its expectations describe the effect of the setting that a series gives to each role in turn */
+	bool asks_role;
 	/* before the names of its topics and groups; not recorded; NULL: none */
 	char *prefix;
 	/* services that are not judged, with spaces between them; NULL: none */

@@ -126,11 +126,58 @@ void run_series_close(struct run_series *s)
 	text_list_release(&s->unfinished);
 }
 
+/* The last value of --set without its place; NULL: that is not this role. */
+static const char *series_setting_on(const struct series_variant *v, const char *role)
+{
+	const struct text_list *sets = &v->runs->run.header.plan.sets;
+	const char *last = sets->len ? sets->items[sets->len - 1] : "";
+	size_t n = strlen(role);
+
+	return strncmp(last, role, n) == 0 && last[n] == ':' ? last + n + 1 : NULL;
+}
+
+/* That of all its runs, which must be two or more; else inconclusive. */
+static enum verdict series_repeated_verdict(const struct series_variant *v)
+{
+	for (size_t i = 1; i < v->len; i++)
+		if (v->runs[i].v.overall != v->runs->v.overall)
+			return VERDICT_INCONCLUSIVE;
+	return v->len > 1 ? v->runs->v.overall : VERDICT_INCONCLUSIVE;
+}
+
+enum role_answer run_series_role(const struct run_series *s, const char **out_setting)
+{
+	enum verdict brokers, controllers;
+	const char *other;
+
+	if (s->n_variants != ARRAY_LEN(series_roles) ||
+	    !s->runs->run.header.plan.asks_role)
+		return ROLE_NOT_ASKED;
+	*out_setting = series_setting_on(&s->variants[0], series_roles[0]);
+	other = series_setting_on(&s->variants[1], series_roles[1]);
+	if (!*out_setting || !other || strcmp(*out_setting, other) != 0)
+		return ROLE_NOT_ASKED;
+	brokers = series_repeated_verdict(&s->variants[0]);
+	controllers = series_repeated_verdict(&s->variants[1]);
+	if (s->unfinished.len || brokers == VERDICT_INCONCLUSIVE ||
+	    controllers == VERDICT_INCONCLUSIVE)
+		return ROLE_IS_OPEN;
+	if (brokers == controllers)
+		return brokers == VERDICT_PASS ? ROLE_IS_EITHER : ROLE_IS_NEITHER;
+	return brokers == VERDICT_PASS ? ROLE_IS_BROKERS : ROLE_IS_CONTROLLERS;
+}
+
 enum verdict run_series_verdict(const struct run_series *s)
 {
+	const char *setting;
+	enum role_answer role = run_series_role(s, &setting);
 	enum verdict all = s->len && !s->unfinished.len ? VERDICT_PASS
 							: VERDICT_INCONCLUSIVE;
 
+	if (role <= ROLE_IS_CONTROLLERS)
+		return VERDICT_PASS;
+	if (role != ROLE_NOT_ASKED)
+		return role == ROLE_IS_NEITHER ? VERDICT_FAIL : VERDICT_INCONCLUSIVE;
 	for (size_t i = 0; i < s->len && all != VERDICT_FAIL; i++)
 		if (s->runs[i].v.overall != VERDICT_PASS)
 			all = s->runs[i].v.overall;

@@ -38,7 +38,22 @@ bool dir_has_series(const char *dir);
 void run_series_open(struct run_series *s, const char *dir, unsigned rigour);
 void run_series_close(struct run_series *s);
 
-/* Fail before inconclusive before pass; an unfinished run is inconclusive. */
+/* The places of the setting of `which_role`, in the order of the variants. */
+static const char *const series_roles[] = {"brokers", "controllers"};
+
+/* What a series says to `which_role`. The first two are indices of series_roles. */
+enum role_answer {
+	ROLE_IS_BROKERS,
+	ROLE_IS_CONTROLLERS,
+	ROLE_IS_EITHER,
+	ROLE_IS_NEITHER,
+	ROLE_IS_OPEN,
+	ROLE_NOT_ASKED
+};
+/* *out_setting is "NAME=VALUE", borrowed from the series, unless the role was not asked for. */
+enum role_answer run_series_role(const struct run_series *s, const char **out_setting);
+
+/* Fail before inconclusive before pass; an unfinished run is inconclusive. With `which_role`, it passes if it has found the role. */
 enum verdict run_series_verdict(const struct run_series *s);
 
 /* The values of one number in the runs of a variant. */

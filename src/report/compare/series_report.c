@@ -232,11 +232,27 @@ static struct message series_boundary(const struct run_series *s)
 	return all;
 }
 
+/* The answer to `which_role`, or else the number of runs that passed. */
+static struct message series_outcome(const struct run_series *s)
+{
+	static const enum msg_id answers[] = {
+		[ROLE_IS_BROKERS] = MSG_SERIES_ROLE_BROKERS,
+		[ROLE_IS_CONTROLLERS] = MSG_SERIES_ROLE_CONTROLLERS,
+		[ROLE_IS_EITHER] = MSG_SERIES_ROLE_EITHER,
+		[ROLE_IS_NEITHER] = MSG_SERIES_ROLE_NEITHER,
+		[ROLE_IS_OPEN] = MSG_SERIES_ROLE_OPEN};
+	const char *setting;
+	enum role_answer role = run_series_role(s, &setting);
+
+	return role == ROLE_NOT_ASKED ? series_passes(s->runs, s->len)
+				      : MESSAGE_OF(answers[role], setting);
+}
+
 static void series_tell_result(const struct series_report *t)
 {
 	struct sentences all = {0};
 	enum verdict v = run_series_verdict(t->s);
-	struct message result = series_passes(t->s->runs, t->s->len);
+	struct message result = series_outcome(t->s);
 	struct message boundary = v == VERDICT_PASS ? series_boundary(t->s)
 						    : MESSAGE_NONE;
 

@@ -1,6 +1,6 @@
 #!/bin/bash
-# One series answers each question of experiments/, and a variant does not differ from itself. PARTS=a,b selects some.
-# Covers: src/cli/process/vary src/report/compare/series src/report/compare/interval
+# One series answers each question of experiments/ and of `which_role`, and a variant does not differ from itself. PARTS=a,b selects some.
+# Covers: src/cli/process/vary src/report/compare/series src/report/compare/interval scenarios/rebalance-role.yaml scenarios/unclean-role.yaml
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -22,15 +22,24 @@ durability() {
 	check "which costs time" says 'D acks=all min.insync.replicas=2 against A: better: verdict.*WORSE: '
 }
 
+# role SETTING : the shipped scenario of $name, as a user runs it
+role() {
+	rm -rf "${work:?}/$name"
+	recorded+=("$name")
+	run_live "$name" "$top/scenarios/$name-role.yaml"
+	sed 's/^/# /' "$work/$name.out"
+	check "only the controller's $1 counts" verdicts_are "fail fail pass pass"
+	check "the series says so" says "PASS: $1 belongs on the controllers"
+	check "and has passed" is "$rc" 0 "$name"
+}
+
 rebalance() {
-	series --vary brokers,controllers:auto.leader.rebalance.enable=false
-	check "only the controller's auto.leader.rebalance.enable counts" verdicts_are "pass pass fail fail"
+	role auto.leader.rebalance.enable=false
 }
 
 unclean() {
-	series --vary brokers,controllers:unclean.leader.election.enable=true
-	check "only the controller's unclean.leader.election.enable counts" verdicts_are "fail fail pass pass"
-	check "and it loses records" says 'better: verdict.*WORSE: .*lost'
+	role unclean.leader.election.enable=true
+	check "it loses records" says 'better: verdict.*WORSE: .*lost'
 }
 
 versions() {

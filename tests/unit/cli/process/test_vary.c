@@ -19,6 +19,25 @@ static const struct {
 	{"a=1,2,3,4,5,6", "b=1,2,3,4,5", NULL},
 };
 
+TEST(which_role_gives_a_variant_for_each_role)
+{
+	const char *name = "scenarios/unclean-role.yaml";
+	struct cli cli = {.args = &name, .n_args = 1};
+	struct variants all;
+	struct err e = {0};
+
+	ck_assert(experiment_asks_role(&cli));
+	ck_assert_int_eq(variants_of_scenario(&cli, name, &all, &e), 0);
+	ck_assert_uint_eq(all.len, 2);
+	ck_assert_str_eq(all.at[0].items[0], "brokers:unclean.leader.election.enable=true");
+	ck_assert_str_eq(all.at[1].items[0], "controllers:unclean.leader.election.enable=true");
+	variants_release(&all);
+	cli.count[OPTION_KEEP] = 1;
+	ck_assert_int_eq(experiment_check_series(&cli, &e), -1);
+	cli.is_in_series = true;
+	ck_assert(!experiment_asks_role(&cli));
+}
+
 LOOP_TEST(each_combination_is_a_variant, ARRAY_LEN(varied_options))
 {
 	struct strbuf text = STRBUF_INIT;
