@@ -110,11 +110,9 @@ const struct glossary_row result_concepts[] = {
 	 "leader`; the cause is the action that led to this state; the evidence is what was "
 	 "observed"},
 	{"share", NULL,
-	 "the parts of an outage: first the cluster is unavailable, then the client needs time to "
-	 "notice that it is back"},
+	 "the parts of an outage: first the cluster is unavailable, then the client recovers"},
 	{"known defect", "artefact",
-	 "a known defect or delay of the client library, which shows in the results although "
-	 "the cluster is not its cause"},
+	 "a defect or delay of the client library, not of the cluster, which shows in the results"},
 	{"client recovery", NULL,
 	 "the rest of an outage after the cluster is available again; in JSON and CSV this reason "
 	 "is `client artefact`"},
@@ -124,22 +122,20 @@ const struct glossary_row result_concepts[] = {
 	{"unexplained", NULL,
 	 "no action of the scenario accounts for this outage"},
 	{"path", NULL,
-	 "the topics, services and tables that the ids of requests pass through"},
+	 "the topics, services and tables that requests pass through"},
 	{"timeline", "chronology|nodes down",
-	 "what each node and workload went through, along the seconds since the first phase "
-	 "began. Its row `nodes down` names the stopped or paused ones"},
+	 "each node and workload over time; `nodes down` names stopped or paused nodes, or "
+	 "counts them: ×2"},
 	{"monitoring", "gap",
 	 "kchaos asks each node for its state several times a second; in a gap it got no answers "
 	 "in time, so the state is unknown"},
 	{"last known state", "stale|1?|2?|3?|4?|5?",
-	 "the nodes could not confirm it: no broker responded, or there was no controller to "
-	 "update it. `3?` is such an ISR of 3"},
+	 "no broker responded, or no controller could update it; `3?` is such an ISR of 3"},
 	{"measurement", NULL,
-	 "the time from the start of the first phase to the end of the last one; results cover "
-	 "only this time"},
+	 "the time of all phases; results cover only this time"},
 	/* records */
 	{"verification", "verified|settlement|read-back|settled|reconciliation",
-	 "the comparison of all records that were sent with those that are in the topics at the "
+	 "the comparison of all sent records with those in the topics at the "
 	 "end. It finds lost, duplicated and reordered records"},
 	{"abandoned", "given up",
 	 "a record that was not acknowledged, not sent again by its client, and is not in the log"},

@@ -192,8 +192,11 @@ int client_init(struct client *c, struct control *control, struct client_team *t
 			? &p->workloads[team->workload]
 			: &p->programs[team->workload - p->n_workloads];
 
-	*c = (struct client){
-		.control = control, .plan = w, .team = team, .member = member};
+	*c = (struct client){.status_lock = PTHREAD_MUTEX_INITIALIZER,
+			     .control = control,
+			     .plan = w,
+			     .team = team,
+			     .member = member};
 	(void)pthread_mutex_init(&c->lock, NULL); /* cannot fail with these attributes */
 	atomic_init(&c->each_record_ns, w->each_record_ns);
 	if (w->starts_late && member < w->members) { /* not one that `scale-group` adds */

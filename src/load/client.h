@@ -31,6 +31,7 @@
 #include "load/control.h"
 #include "load/timetable.h"
 #include "model/plan/client_kind.h"
+#include "model/run/program_status.h"
 
 /* A client that is stopped may take this long to end in order. */
 #define CLIENT_STOP_NS (10 * NS_PER_S)
@@ -145,6 +146,9 @@ struct client {
 	atomic_int session;
 	/* programs: its first line about a bootstrap server that it has not reached; NULL: none */
 	_Atomic(char *) bootstrap_failure;
+	/* programs: its exit code and last error; only load/drivers/program.c writes it, with `status_lock` */
+	struct program_status status;
+	pthread_mutex_t status_lock;
 	/* programs, requests: why it has died; written before `has_died` is set */
 	struct err end;
 	/* consumers: number of records that are not of this run */

@@ -202,6 +202,41 @@ int load_program_session(const struct load *l, const char *name)
 	return 0;
 }
 
+static enum program_activity program_activity_of(const struct client *c, int exit_code)
+{
+	if (atomic_load(&c->has_died))
+		return exit_code == 0 && c->plan->is_finite ? PROGRAM_HAS_FINISHED
+							    : PROGRAM_HAS_EXITED;
+	if (client_has_ended(c))
+		return PROGRAM_IS_STOPPED;
+	return client_state_of(c) == CLIENT_PAUSED ? PROGRAM_IS_PAUSED
+						   : PROGRAM_IS_RUNNING;
+}
+
+size_t load_program_statuses(const struct load *l, struct program_status *out)
+{
+	for (size_t i = 0; i < l->n_programs; i++) {
+		struct client *c = l->running[l->len + i].clients[0];
+
+		(void)pthread_mutex_lock(&c->status_lock);
+		out[i] = c->status;
+		out[i].activity = program_activity_of(c, c->status.exit_code);
+		(void)pthread_mutex_unlock(&c->status_lock);
+		out[i].name = c->plan->name;
+	}
+	return l->n_programs;
+}
+
+bool load_is_active(const struct load *l, size_t workload)
+{
+	const struct running_workload *r = &l->running[workload];
+
+	for (size_t m = 0; m < atomic_load(&r->n_clients); m++)
+		if (client_state_of(r->clients[m]) == CLIENT_RUNNING)
+			return true;
+	return false;
+}
+
 const char *load_bootstrap_failure(const struct load *l, const char *name)
 {
 	for (size_t i = l->len; i < l->len + l->n_programs; i++)

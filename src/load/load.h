@@ -116,6 +116,13 @@ int load_check_programs(const struct load *load, struct err *e);
 /* The session of the processes of this program; 0: it does not run on this machine. */
 int load_program_session(const struct load *load, const char *name);
 
+/* Writes one for each program that kchaos runs, and returns their number. `out` has room for plan.n_programs. */
+struct program_status;
+size_t load_program_statuses(const struct load *load, struct program_status *out);
+
+/* Is a client of this workload neither stopped nor paused? */
+bool load_is_active(const struct load *load, size_t workload);
+
 /* Its first line that line_is_bootstrap_failure() accepts, borrowed until load_stop(); NULL: none. */
 const char *load_bootstrap_failure(const struct load *load, const char *name);
 

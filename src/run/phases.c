@@ -399,7 +399,7 @@ static int phase_run(struct running_scenario *r, int phase, struct err *e)
 	if (phase_may_finish(r) && !atomic_load(&r->signals.must_finish))
 		atomic_store(&r->signals.may_finish, true);
 	atomic_store(&r->next_action, (int)ph->n_actions);
-	r->stage = ph->name;
+	r->stage = "finishing";
 	r->phase_begin_ns = clock_now(&r->clock);
 	r->phase_end_ns = ph->until.kind || ph->settles ? NEVER
 							: r->phase_begin_ns + ph->for_ns;

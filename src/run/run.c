@@ -30,6 +30,7 @@ static void running_release(struct running_scenario *r)
 	free(r->workloads);
 	free(r->good_before);
 	text_list_release(&r->leftovers);
+	action_progress_release(&r->actions);
 	r->header.plan = (struct plan){0}; /* borrowed */
 	r->header.topology = (struct topology){0};
 	run_header_release(&r->header);

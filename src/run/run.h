@@ -14,6 +14,7 @@
 #include "model/cluster/topology.h"
 #include "model/plan/plan.h"
 #include "model/run/event.h"
+#include "model/run/program_status.h"
 #include "model/run/view.h"
 
 struct cluster;
@@ -31,6 +32,9 @@ struct workload_status {
 	int64_t silent_ns; /* time since the last successful one */
 	int64_t waiting_ns; /* age of the oldest record without a response, since its due time; 0: none */
 	bool out; /* no response for longer than late_after although records are due */
+	bool is_failing; /* its last outcome was a failure, or one of the last second */
+	bool is_stopped; /* all its clients are stopped or paused, or have not been started */
+	int64_t failed_ns; /* when `bad` last grew */
 };
 
 struct run_status {
@@ -42,9 +46,13 @@ struct run_status {
 	int64_t phase_begin_ns;
 	int64_t phase_end_ns; /* planned end; NEVER: the phase ends with a condition */
 	bool is_over; /* the last phase has ended, so no client is expected to succeed any more */
-	const char *stage; /* "starting kafka2", "phase", "reading everything back" ... */
+	const char
+		*stage; /* outside the phases: "starting", "verifying the records" ... */
 	const struct workload_status *workloads; /* in the order of the plan */
 	size_t n_workloads;
+	const struct program_status
+		*programs; /* without the services of the Compose file */
+	size_t n_programs;
 };
 
 /* Functions that receive the progress of a run. Called by the main thread; any member may be NULL. */

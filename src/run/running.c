@@ -8,7 +8,6 @@
 #include "base/strbuf.h"
 #include "fault/heal.h"
 #include "fault/known_faults.h"
-#include "run/action_line.h"
 #include "run/run_capture.h"
 #include "selector/condition.h"
 
@@ -153,31 +152,33 @@ void running_cluster_starting(struct running_scenario *r)
 }
 
 /* At the time of its event, as the reports have it. */
-static void running_log_action(struct running_scenario *r, const struct event *ev)
+static void running_log_action(void *arg, const struct event *ev, const char *line)
 {
-	char *line = action_line(r->plan, r->topology, ev);
+	struct running_scenario *r = arg;
 	bool is_detail = ev->step == STEP_UNDONE ||
 			 (ev->step == STEP_REQUESTED &&
 			  action_traits(ev->name) & (ACTION_WAITS | ACTION_STOPS_CLIENTS |
 						     ACTION_STARTS_CLIENTS));
 
 	/* The many phases of `check` would bury the path and the warnings. */
-	if (line && is_detail && plan_start_phase(r->plan) >= 0)
+	if (is_detail && plan_start_phase(r->plan) >= 0)
 		log_info("run", "%s", line);
-	else if (line)
+	else
 		running_stage_at(r, ev->at_ns, line);
-	free(line);
 }
 
 static void running_write_queued_events(struct running_scenario *r)
 {
+	const struct action_teller teller = {r->plan, r->topology, running_log_action, r};
+	int64_t now_ns = clock_now(&r->clock);
 	struct timeline t = event_queue_take(&r->queue);
 
 	for (size_t i = 0; i < t.len; i++) {
 		running_event(r, &t.at[i]);
 		if (t.at[i].kind == EVENT_ACTION)
-			running_log_action(r, &t.at[i]);
+			action_progress_add(&r->actions, &teller, &t.at[i]);
 	}
+	action_progress_wait(&r->actions, &teller, now_ns);
 	timeline_release(&t);
 }
 
@@ -190,7 +191,7 @@ static void running_count_workload(struct running_scenario *r, size_t i, int64_t
 	struct workload_status *s = &r->workloads[i];
 	const struct workload_plan *w = &r->plan->workloads[i];
 	size_t n = load_counters(r->load, i, clients, MAX_CLIENTS);
-	int64_t last_good = NEVER, oldest_due = NEVER;
+	int64_t last_good = NEVER, oldest_due = NEVER, bad_before = s->bad;
 
 	s->good = s->bad = 0;
 	for (size_t k = 0; k < n; k++) {
@@ -206,6 +207,11 @@ static void running_count_workload(struct running_scenario *r, size_t i, int64_t
 	}
 	if (!r->phase_begin_ns)
 		s->bad_in_warmup = s->bad;
+	if (s->bad > bad_before)
+		s->failed_ns = now_ns;
+	s->is_failing = s->bad &&
+			(s->failed_ns > last_good || now_ns - s->failed_ns < NS_PER_S);
+	s->is_stopped = !load_is_active(r->load, i);
 	s->silent_ns = last_good == NEVER ? 0 : now_ns - last_good;
 	s->waiting_ns = oldest_due == NEVER ? 0 : now_ns - oldest_due;
 	/* Between two requests there are no responses. */
@@ -241,6 +247,7 @@ static void running_update_status(struct running_scenario *r, int64_t now_ns)
 			       .stage = r->stage,
 			       .workloads = r->workloads,
 			       .n_workloads = r->load ? r->plan->n_workloads : 0};
+	struct program_status *programs;
 
 	r->ticked_ns = now_ns;
 	running_count_workloads(r, now_ns);
@@ -250,7 +257,10 @@ static void running_update_status(struct running_scenario *r, int64_t now_ns)
 	observer_view(r->observer, &r->view);
 	r->view.is_live = false; /* the display shows the last answers */
 	r->view.acted_ns = r->view.cut_ns = INT64_MIN;
+	s.programs = programs = xcalloc(r->plan->n_programs + 1, sizeof(*programs));
+	s.n_programs = r->load ? load_program_statuses(r->load, programs) : 0;
 	r->opts->watch.tick(r->opts->watch.arg, &s);
+	free(programs);
 }
 
 /* ---- hosts whose Docker daemons do not respond ---- */

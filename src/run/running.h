@@ -23,6 +23,7 @@
 #include "observe/instrument.h"
 #include "observe/observer.h"
 #include "record/writer.h"
+#include "run/action_line.h"
 #include "run/client_waits.h"
 #include "run/event_queue.h"
 #include "run/run.h"
@@ -112,7 +113,8 @@ struct running_scenario {
 	struct load *interruptible;
 
 	/* progress, for the live display */
-	const char *stage;
+	const char *stage; /* outside the phases */
+	struct action_progress actions;
 	int phase;
 	enum run_ending ending;
 	int64_t *readback_until_ns; /* while the records are read back */

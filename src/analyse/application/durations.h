@@ -81,7 +81,5 @@
 #define PROGRAM_FINISHES_NS (5 * NS_PER_S)
 /* A line with an error has no length. The timeline draws it with this one. */
 #define ERROR_LINE_SHOWN_NS (NS_PER_S / 2)
-/* Errors that are no further apart are drawn as one stretch, as those of a loop of retries. */
-#define ERROR_LINES_JOINED_NS (5 * NS_PER_S)
 
 #endif

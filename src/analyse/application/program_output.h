@@ -7,17 +7,7 @@
 #define ANALYSE_APPLICATION_PROGRAM_OUTPUT_H
 
 #include "analyse/findings/span.h"
-
-/* The later ones are quoted first. */
-enum line_weight {
-	/* indented, as the frames of a stack trace are */
-	LINE_DETAIL,
-	LINE_PLAIN,
-	/* It has a word such as "failed". */
-	LINE_COMPLAINT,
-	/* It names an error: "KafkaTimeoutError", "_MSG_TIMED_OUT"; or it begins as "Delivery failed" does. */
-	LINE_ERROR,
-};
+#include "model/run/line_weight.h"
 
 struct output_line {
 	int64_t at_ns;

@@ -47,4 +47,11 @@ struct action_finding {
 /* For reports: its proof, or the error with its code: "no effect: ... [K607]". Caller frees. */
 char *action_outcome_text(const struct action_finding *a);
 
+/* Did it take effect on its nodes only long after the request? Then "started" must not stand at the time of the request. */
+static inline bool action_is_late(const struct action_finding *a)
+{
+	return a->nodes.len && !a->failed && a->effective_ns != NEVER &&
+	       a->effective_ns - a->requested_ns > 2 * NS_PER_S;
+}
+
 #endif

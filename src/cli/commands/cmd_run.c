@@ -188,7 +188,8 @@ int command_run(const struct cli *cli, struct err *e)
 		return -1;
 	if (cli->count[OPTION_TRY_FIXES])
 		return experiment_try_fixes(cli, e);
-	if (cli->count[OPTION_VARY] || cli->count[OPTION_REPEAT] || experiment_asks_role(cli))
+	if (cli->count[OPTION_VARY] || cli->count[OPTION_REPEAT] ||
+	    experiment_asks_role(cli))
 		return experiment_run_series(cli, e);
 	a.watchdog = start_watchdog();
 	for (; rc == 0 && again; a.repeats++) {

@@ -30,17 +30,12 @@ void live_begin(struct live *l, const char *name, bool quiet, bool json);
 void live_end(struct live *l);
 struct run_watch live_watch(struct live *l);
 
-/* Appends a line of the progress, and the block that is drawn below those lines. */
-void live_add_line(const struct live *l, int64_t at_ns, const char *text,
-		   struct strbuf *out);
-void live_add_block(const struct live *l, const struct run_status *s, struct strbuf *out);
-
 /* May colours go to this stream? */
 bool live_may_colour(FILE *stream);
 int live_columns(void);
 
-/* Appends the lines of `text`, each cut to so many columns of a terminal, which colours do not take. A line that
- * wraps would be left behind when the block is drawn anew. */
-void live_cut(struct strbuf *out, const char *text, int columns);
+/* Appends the first `rows` lines of `text`, each cut to so many columns of a terminal, which colours do not take, and returns their
+ * number. A line that wraps or scrolls away would be left behind when the block is drawn anew. */
+int live_cut(struct strbuf *out, const char *text, int columns, int rows);
 
 #endif

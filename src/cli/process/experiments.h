@@ -18,7 +18,8 @@ struct variants {
 /* Each combination of the values of --vary; without any, one that is empty. The caller releases them in any case. */
 int variants_parse(const struct text_list *varied, struct variants *out, struct err *e);
 /* The same; without --vary, the scenario's `which_role` gives one for each role. */
-int variants_of_scenario(const struct cli *cli, const char *scenario, struct variants *out, struct err *e);
+int variants_of_scenario(const struct cli *cli, const char *scenario,
+			 struct variants *out, struct err *e);
 void variants_release(struct variants *all);
 
 /* Does the scenario's `which_role` make this command a series? */

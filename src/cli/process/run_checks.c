@@ -38,7 +38,8 @@ static int run_check_experiment(const struct cli *cli, struct err *e)
 {
 	if (cli->count[OPTION_TRY_FIXES])
 		return experiment_check_fixes(cli, e);
-	if (cli->count[OPTION_VARY] || cli->count[OPTION_REPEAT] || experiment_asks_role(cli))
+	if (cli->count[OPTION_VARY] || cli->count[OPTION_REPEAT] ||
+	    experiment_asks_role(cli))
 		return experiment_check_series(cli, e);
 	return 0;
 }

@@ -140,8 +140,8 @@ int variants_of_scenario(const struct cli *cli, const char *scenario,
 		return variants_parse(&cli->varied, out, e);
 	*out = (struct variants){.len = ARRAY_LEN(series_roles)};
 	for (size_t i = 0; i < out->len; i++)
-		*GROW(out->at[i].items, out->at[i].len) = xasprintf(
-			"%s:%s", series_roles[i], setting);
+		*GROW(out->at[i].items,
+		      out->at[i].len) = xasprintf("%s:%s", series_roles[i], setting);
 	free(setting);
 	return 0;
 }
@@ -159,7 +159,8 @@ struct varied_series {
 };
 
 /* `cause` makes several runs; `dashes` stand before it. */
-static int vary_refuse_single(const struct cli *cli, const char *dashes, const char *cause, struct err *e)
+static int vary_refuse_single(const struct cli *cli, const char *dashes,
+			      const char *cause, struct err *e)
 {
 	static const enum option single[] = {OPTION_KEEP, OPTION_STEP, OPTION_REHEARSE,
 					     OPTION_JSON};

@@ -13,6 +13,7 @@
 #include "model/cluster/command_environment.h"
 #include "model/kafka/log_cause.h"
 #include "model/run/bootstrap_failure.h"
+#include "model/run/line_weight.h"
 #include "record/service_log.h"
 
 #include <signal.h>
@@ -31,12 +32,39 @@ struct user_program {
 	struct strbuf tail;
 };
 
+static void program_set_status(struct client *c, const struct program_status *status)
+{
+	(void)pthread_mutex_lock(&c->status_lock);
+	c->status = *status;
+	(void)pthread_mutex_unlock(&c->status_lock);
+}
+
+static void program_note_error(struct client *c, const char *line)
+{
+	struct program_status status = {.error_ns = control_now(c->control)};
+	enum line_weight weight;
+	char *plain = line_without_colours(line), *name = line_classify(plain, &weight);
+
+	if (weight == LINE_ERROR) {
+		char *masked = secret_mask_output(plain);
+
+		/* The name may be a part of a secret. */
+		(void)snprintf(status.error, sizeof(status.error), "%s",
+			       strstr(masked, name) ? name : "error");
+		program_set_status(c, &status);
+		free(masked);
+	}
+	free(name);
+	free(plain);
+}
+
 static void program_on_line(void *arg, const char *line)
 {
 	struct client *c = arg;
 	struct user_program *p = c->data;
 
 	service_log_add(p->log, control_now(c->control), false, line);
+	program_note_error(c, line);
 	if (!atomic_load(&c->bootstrap_failure) && line_is_bootstrap_failure(line))
 		atomic_store(&c->bootstrap_failure, secret_mask_output(line));
 	if (p->tail.len > PROGRAM_TAIL_BYTES && *line != ' ' && *line != '\t' && *line)
@@ -57,6 +85,7 @@ static int program_start(struct client *c, struct err *e)
 
 	strbuf_clear(&p->tail);
 	atomic_store(&c->has_died, false);
+	program_set_status(c, &(struct program_status){0});
 	p->process = program_process_start(&spec, e);
 	atomic_store(&c->session, p->process ? program_process_session(p->process) : 0);
 	return p->process ? 0 : -1;
@@ -114,8 +143,12 @@ static void program_describe_end(struct client *c, int exit_code)
 static void program_report_end(struct client *c)
 {
 	struct event ev = EVENT(PROGRAM, 0);
+	struct program_status status;
 
 	ev.exit_code = program_remove(c);
+	status = c->status;
+	status.exit_code = ev.exit_code;
+	program_set_status(c, &status);
 	ev.at_ns = control_now(c->control);
 	ev.name = c->plan->name;
 	control_write(c->control, &ev);

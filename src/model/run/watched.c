@@ -24,6 +24,7 @@ static void recent_add(struct recent_count *c, int64_t at_ns, int64_t n)
 	if (n > 0 && c->total < OFFSET_MOST) {
 		c->current += n;
 		c->total += n;
+		c->last_ns = at_ns;
 	}
 }
 

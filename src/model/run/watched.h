@@ -30,6 +30,8 @@ enum { OFFSET_ASSIGNED = -1 };
 /* Records in the current and in the previous period of some seconds, and in the whole run. */
 struct recent_count {
 	int64_t period, current, previous, total;
+	/* when `total` last grew */
+	int64_t last_ns;
 };
 
 struct watched_partition {

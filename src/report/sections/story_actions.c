@@ -270,6 +270,12 @@ static void story_append_course(struct message *details, const struct findings *
 	else if (stop_ns != NEVER)
 		message_append(details, "; ",
 			       MESSAGE(DOWN_FROM, message_at(stop_ns - f->begin_ns)));
+	else if (action_is_late(a) && action_type_find(a->kind) && a->is_aimed &&
+		 action_effect(a->kind) != ACTION_TAKES_DOWN &&
+		 !action_type_find(a->kind)->is_chain)
+		message_append(
+			details, "; ",
+			MESSAGE(EFFECT_FROM, message_at(a->effective_ns - f->begin_ns)));
 	if (a->effective_ns == NEVER && a->done_ns == NEVER)
 		message_append(details, "; ", MESSAGE_PLAIN(NOT_CONFIRMED));
 	if (a->undone_ns != NEVER)
@@ -338,6 +344,52 @@ static struct message story_client_proof(const char *proof)
 	return m;
 }
 
+/* When the action ended the node's time as a stopped one. */
+static int64_t story_start_ns(const struct findings *f, const struct action_finding *a,
+			      int32_t id)
+{
+	for (size_t i = 0; i < f->n_node_spans; i++) {
+		const struct node_span *s = &f->node_spans[i];
+
+		if (s->state == NODE_STOPPED && s->to_ns > a->requested_ns &&
+		    s->to_ns < a->effective_ns &&
+		    f->run->header.topology.nodes[s->node].id == id)
+			return s->to_ns;
+	}
+	return a->effective_ns;
+}
+
+/* Nodes that started within the same moment share a line. */
+static void story_add_late_starts(struct story *s, const struct findings *f,
+				  const struct action_finding *a)
+{
+	struct ids told = {0};
+
+	for (size_t i = 0; i < a->nodes.len; i++) {
+		int64_t at_ns = story_start_ns(f, a, a->nodes.id[i]);
+		struct action_finding part = *a;
+		struct message what;
+
+		part.nodes = (struct ids){0};
+		for (size_t k = i; k < a->nodes.len; k++)
+			if (!ids_has(&told, a->nodes.id[k]) &&
+			    llabs(story_start_ns(f, a, a->nodes.id[k]) - at_ns) <
+				    NS_PER_S)
+				ids_add(&part.nodes, a->nodes.id[k]);
+		if (!part.nodes.len)
+			continue;
+		what = sentence_action_done(f, &part);
+		message_append(
+			&what, "",
+			MESSAGE(ABOUT, MESSAGE(REQUESTED_AT, message_at(a->requested_ns -
+									f->begin_ns))));
+		(void)story_add(s, at_ns, what);
+		ids_merge(&told, &part.nodes);
+		ids_release(&part.nodes);
+	}
+	ids_release(&told);
+}
+
 static void story_add_action(struct story *s, const struct findings *f,
 			     const struct action_finding *a)
 {
@@ -350,6 +402,10 @@ static void story_add_action(struct story *s, const struct findings *f,
 		story_add(s, a->requested_ns,
 			  sentence_action_failure(f, a, message_of_outcome(a)))
 			->failed = a;
+		return;
+	}
+	if (action_effect(a->kind) == ACTION_BRINGS_BACK && action_is_late(a)) {
+		story_add_late_starts(s, f, a);
 		return;
 	}
 	what = sentence_action_done(f, a);

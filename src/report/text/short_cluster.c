@@ -2,10 +2,14 @@
 #include "report/text/text.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 
 /* What a row says in one column. Both empty: nothing. */
 struct cluster_cell {
 	struct strbuf text, brief;
+	/* where not even `brief` has room; "": nothing */
+	char least[24];
+	size_t n_nodes;
 };
 
 /* In brief, "kafka2" is "k2"; a name without a number gives way to the id. */
@@ -15,6 +19,7 @@ static void cluster_cell_add_node(struct cluster_cell *c, const struct node *n)
 
 	while (number > n->name && strchr("0123456789", number[-1]))
 		number--;
+	c->n_nodes++;
 	strbuf_addf(&c->text, "%s%s", comma, n->name);
 	if (*number && (unsigned char)*n->name < 0x80)
 		strbuf_addf(&c->brief, "%s%c%s", comma, *n->name, number);
@@ -41,6 +46,9 @@ static void cluster_fill_nodes(const struct char_timeline *s, struct cluster_cel
 		}
 		timeline_row_release(&r);
 	}
+	for (size_t k = 0; k < s->cells; k++)
+		(void)snprintf(cells[k].least, sizeof(cells[k].least), "×%zu",
+			       cells[k].n_nodes);
 }
 
 static void cluster_fill_controller(const struct char_timeline *s,
@@ -53,11 +61,14 @@ static void cluster_fill_controller(const struct char_timeline *s,
 		const struct node *n =
 			b ? topology_by_id(&s->f->run->header.topology, b->value) : NULL;
 
-		if (n)
+		if (n) {
 			cluster_cell_add_node(&cells[k], n);
-		else
+			(void)snprintf(cells[k].least, sizeof(cells[k].least), "%d",
+				       n->id);
+		} else {
 			strbuf_addstr(&cells[k].text,
 				      b && b->look == LOOK_DOWN ? "none" : "?");
+		}
 	}
 	timeline_row_release(&r);
 }
@@ -119,6 +130,13 @@ static void cluster_add_stretch(const struct cluster_cell *c, size_t width,
 	/* A stale value without room for its number. */
 	if (!*text && strchr(strbuf_text(&c->brief), '?')) {
 		layout_pad(out, width > 1 ? "|?" : "?", width);
+		return;
+	}
+	if (!*text && layout_width(c->least) < width)
+		text = c->least;
+	/* The sign of a count takes the place of the bar. */
+	if (!*text && layout_width(c->least) == width && str_starts(c->least, "×")) {
+		strbuf_addstr(out, c->least);
 		return;
 	}
 	strbuf_addf(out, "|%s", text);

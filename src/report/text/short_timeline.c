@@ -17,14 +17,18 @@ enum {
 	AFTER_ROW = 14, /* "  ~19.60 s out" */
 };
 
-/* "checkout acks=all"; for consumers and requests, the operation. Caller frees. */
+/* "checkout acks=all"; for consumers and requests, the operation. A long name stands alone. Caller frees. */
 static char *short_label(const struct text *t, size_t i)
 {
 	const struct workload_plan *w = &t->plan->workloads[i];
+	char *label = w->kind == WORKLOAD_PRODUCE
+			      ? xasprintf("%s acks=%s", w->name, acks_name(w->acks))
+			      : xasprintf("%s %s", w->name,
+					  operation_name(t->f->workloads[i].operation));
 
-	if (w->kind == WORKLOAD_PRODUCE)
-		return xasprintf("%s acks=%s", w->name, acks_name(w->acks));
-	return xasprintf("%s %s", w->name, operation_name(t->f->workloads[i].operation));
+	if (layout_width(label) > LABEL_MOST)
+		label[strlen(w->name)] = '\0';
+	return label;
 }
 
 static size_t short_label_width(const struct text *t)

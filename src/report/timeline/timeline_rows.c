@@ -80,6 +80,10 @@ static void row_of_actions(struct timeline_row *r, const struct findings *f,
 	r->what = MESSAGE_PLAIN(PAGE_ACTIONS);
 	for (size_t i = 0; i < f->n_actions; i++) {
 		const struct action_finding *a = &f->actions[i];
+		int64_t at_ns = action_effect(a->kind) == ACTION_BRINGS_BACK &&
+						action_is_late(a)
+					? a->effective_ns
+					: a->requested_ns;
 		struct message text;
 
 		if (!timeline_shows_action(f, i))
@@ -87,7 +91,7 @@ static void row_of_actions(struct timeline_row *r, const struct findings *f,
 		text = a->failed ? sentence_action(f, a) : sentence_action_done(f, a);
 		if (a->failed)
 			message_append(&text, " ", message_text("✗"));
-		(void)row_add(r, f, (struct span){a->requested_ns, a->requested_ns},
+		(void)row_add(r, f, (struct span){at_ns, at_ns},
 			      a->failed ? LOOK_DOWN : LOOK_NAMED, (int32_t)a->nodes.len,
 			      text);
 	}

@@ -25,11 +25,10 @@ durability() {
 # role SETTING : the shipped scenario of $name, as a user runs it
 role() {
 	rm -rf "${work:?}/$name"
-	recorded+=("$name")
-	run_live "$name" "$top/scenarios/$name-role.yaml"
+	run "$name" "$top/scenarios/$name-role.yaml"
 	sed 's/^/# /' "$work/$name.out"
 	check "only the controller's $1 counts" verdicts_are "fail fail pass pass"
-	check "the series says so" says "PASS: $1 belongs on the controllers"
+	check "the series says so" says "pass: $1 belongs on the controllers"
 	check "and has passed" is "$rc" 0 "$name"
 }
 

@@ -29,8 +29,10 @@ TEST(which_role_gives_a_variant_for_each_role)
 	ck_assert(experiment_asks_role(&cli));
 	ck_assert_int_eq(variants_of_scenario(&cli, name, &all, &e), 0);
 	ck_assert_uint_eq(all.len, 2);
-	ck_assert_str_eq(all.at[0].items[0], "brokers:unclean.leader.election.enable=true");
-	ck_assert_str_eq(all.at[1].items[0], "controllers:unclean.leader.election.enable=true");
+	ck_assert_str_eq(all.at[0].items[0],
+			 "brokers:unclean.leader.election.enable=true");
+	ck_assert_str_eq(all.at[1].items[0],
+			 "controllers:unclean.leader.election.enable=true");
 	variants_release(&all);
 	cli.count[OPTION_KEEP] = 1;
 	ck_assert_int_eq(experiment_check_series(&cli, &e), -1);

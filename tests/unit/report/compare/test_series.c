@@ -105,7 +105,8 @@ LOOP_TEST(a_role_is_named_only_if_all_runs_agree, ARRAY_LEN(role_series))
 
 	for (size_t i = 0; i < s.len; i++) {
 		runs[i].run.header.plan.asks_role = role_series[_i].asks;
-		runs[i].run.header.plan.sets = (struct text_list){.items = &sets[i / each], .len = 1};
+		runs[i].run.header.plan.sets = (struct text_list){
+			.items = &sets[i / each], .len = 1};
 		runs[i].v.overall = verdicts[i] == 'p'   ? VERDICT_PASS
 				    : verdicts[i] == 'f' ? VERDICT_FAIL
 							 : VERDICT_INCONCLUSIVE;

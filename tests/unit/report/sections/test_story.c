@@ -57,6 +57,14 @@ static const struct story_line *line(size_t i)
 
 SUITE(.setup = setup, .teardown = teardown);
 
+TEST(a_late_start_stands_at_its_time)
+{
+	fake_action(&k, "start", 3, 5000, 35000);
+	story_make(&story, fake_analyse(&k));
+	ck_assert_str_eq(line(0)->what.en, "kafka3 started (requested at +5.00 s)");
+	ck_assert_int_eq(line(0)->at_ns, 35 * NS_PER_S);
+}
+
 TEST(a_killed_leader_and_what_followed)
 {
 	(void)outage("checkout", 2, 10000, 19000);
