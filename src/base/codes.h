@@ -116,7 +116,7 @@ enum code_kind {
 	X(CLUSTER_UNFIT, 250, MISTAKE,                                                       \
 	  "the scenario is written for another shape of cluster")                            \
 	X(PROGRAM_ADDRESS, 251, WARNING,                                                     \
-	  "a program names an address that the cluster does not have")                       \
+	  "the cluster may lack a program's address or topic")                               \
 	X(NOT_EXTERNAL, 252, USAGE, "an external cluster cannot do this")                    \
 	X(FAULTS_NOT_ALLOWED, 253, USAGE,                                                    \
 	  "faults on an external cluster need your permission")                              \

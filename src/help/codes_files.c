@@ -199,7 +199,7 @@ const struct code_advice advice_files[] = {
 	{CODE_CLUSTER_DEGRADED, "One more fault may stop writes that a healthy cluster would take.", "Repair the cluster, or add `--allow-degraded`."},
 	{CODE_CANARY_UNFIT, "The cluster refuses a setting of that topic, or to move its replicas.", "Allow Alter on the cluster, or use `--leaving` or `--topic`."},
 	{CODE_FAULTS_NOT_ALLOWED, "The scenario stops or starts nodes of a cluster that others may be using.", "Make sure that the address and the commands are for the cluster that you mean. Then pass its id with `--allow-faults`."},
-{CODE_PROGRAM_ADDRESS, "The source of a program names bootstrap servers at which this machine reaches no broker of the Compose file.", "Give the Compose file that the program was written for, or let it read `$KCHAOS_BOOTSTRAP`."},
+{CODE_PROGRAM_ADDRESS, "The source of a program names bootstrap servers that reach no broker, or no topic that kchaos recognises.", "Give the program's Compose file or `--create-topic`, or let it read `$KCHAOS_BOOTSTRAP`."},
 {CODE_CLIENT_SECRET,
 	 "Everyone who reads the scenario file can read the password. The copy in the run directory contains `***` instead.",
 	 "Write `${NAME}` and set the variable in the environment, or use a properties file: `--client-config FILE`."},

@@ -24,7 +24,7 @@
 	X(STEP_COMMANDS_LIKE, "kchaos did the same through the API of Docker:", "kchaos сделал то же через API Docker:") \
 	X(STEP_KILLED, "Docker had to kill {0}", "Docker завершил {0} принудительно") \
 	X(STEP_LATER, "{0} later", "спустя {0}") \
-	X(STEP_BEFORE_REVERT, "The cluster just before the end of the fault:", "Кластер перед самым концом сбоя:") \
+	X(STEP_BEFORE_REVERT, "The cluster just before the end of a fault ({0}):", "Кластер перед самым концом сбоя ({0}):") \
 	X(STEP_NO_PICTURE, "**The cluster:** {0}.", "**Кластер:** {0}.") \
 	X(R_BEFORE_EFFECT, "The counts include the {0} until the action took effect.", \
 	  "В подсчёт входят и {0} до того, как действие вступило в силу.") \
@@ -38,19 +38,19 @@
 	X(B_WRITES_STEADY, "Writing to {0} went on", "Запись в {0} продолжалась") \
 	X(B_WRITES_PAUSED, "Writing to {0} paused for {1}", "Запись в {0} прерывалась на {1}") \
 	X(B_WRITES_RESUMED, "Writing to {0} resumed after {1}", "Запись в {0} возобновилась спустя {1}") \
-	X(B_WRITES_STOPPED, "Writing to {0} stopped", "Запись в {0} остановилась") \
+	X(B_WRITES_STOPPED, "Writing to {0} stopped for {1}", "Запись в {0} остановилась на {1}") \
 	X(B_WRITES_STILL_STOPPED, "Writing to {0} did not resume", "Запись в {0} не возобновилась") \
 	X(B_WRITES_UNSEEN, "Writing to {0} could not be observed all the time", "Запись в {0} удалось наблюдать не всё время") \
 	X(B_READS_STEADY, "The group {0} went on reading", "Группа {0} продолжала читать") \
-	X(B_READS_PAUSED, "The group {0} stalled for {1}", "Группа {0} стояла {1}") \
+	X(B_READS_PAUSED, "The group {0} paused for {1}", "Группа {0} простаивала {1}") \
 	X(B_READS_RESUMED, "The group {0} resumed after {1}", "Группа {0} возобновила чтение спустя {1}") \
-	X(B_READS_STOPPED, "The group {0} stalled", "Группа {0} остановилась") \
+	X(B_READS_STOPPED, "The group {0} stalled for {1}", "Группа {0} остановилась на {1}") \
 	X(B_READS_STILL_STOPPED, "The group {0} did not resume", "Группа {0} не возобновила чтение") \
 	X(B_READS_UNSEEN, "The group {0} could not be observed all the time", "Группу {0} удалось наблюдать не всё время") \
 	X(B_READS_IDLE, "The group {0} had nothing new to read", "Группе {0} было нечего читать") \
 	X(B_READS_KEPT_UP, "The group {0} kept up with the new records", "Группа {0} успевала за новыми записями") \
 	X(B_STALLED_AT_END, "{0} was stalled", "{0}: простой продолжался") \
-	X(B_PROGRAM_GONE, "{0} had ceased to run", "программа {0} перестала работать") \
+	X(B_PROGRAM_GONE, "{0} was not running", "программа {0} не работала") \
 	X(B_A_PARTITION, "a partition", "партиции") \
 	X(B_PARTITION_OF, "a partition of {0}", "партиции {0}") \
 	X(B_NO_LEADER, "{0} had no running leader", "у {0} не было работающего лидера") \
@@ -58,7 +58,6 @@
 	  "в ISR {0} была отказавшая реплика или слишком мало реплик") \
 	X(B_DEAD_IN_ISR, "{0} waited for a replica that was down", "лидер {0} ждал отказавшую реплику") \
 	X(B_AND_NO_CONTROLLER, "{0}, and no controller was active", "{0}, и не было активного контроллера") \
-	X(B_SAME_REASON, "{0}, for the reason above", "{0}; причина названа выше") \
 	X(B_KAFKAS_SHARE, "{0}; Kafka was ready after {1}", "{0}; Kafka была готова спустя {1}") \
 	X(B_KAFKA_IS_READY, "{0}, although Kafka was ready again", "{0}, хотя Kafka уже была готова") \
 	/* kchaos' clients */ \
@@ -73,7 +72,8 @@
 	/* others */ \
 	X(B_TOLERANCE, "Writing to {0} with `acks=all` survives {1=one} failed {1:broker|brokers}.", \
 	  "Запись в {0} с `acks=all` переживает отказ {1=одного} {1:брокера|брокеров|брокеров}.") \
-	X(B_NO_TOLERANCE, "Writing to {0} with `acks=all` needs all its replicas.", "Для записи в {0} с `acks=all` нужны все его реплики.") \
+	X(B_NO_TOLERANCE, "Writing to {0} with `acks=all` needs all its replicas.", \
+	  "Для записи в {0} с `acks=all` нужны все его реплики.") \
 	X(B_IN_QUEUE, "Half were acknowledged within {0}, 99 % within {1}, time in the client's queue included.", \
 	  "Половина подтверждена за {0}, 99 % — за {1}, считая ожидание в очереди клиента.") \
 	X(R_CPU_BOUND, "The machine's CPUs limited the test: they were overloaded {0} % of the time.", \
@@ -82,7 +82,7 @@
 	X(B_NOTHING, "", "") \
 	X(B_FIRST_VALUE, "{0}", "{0}") \
 	X(B_TOOK_OVER, "{0} took over from {2} as the active controller.", "Активным контроллером вместо {2} стал {0}.") \
-	X(B_ELECTED, "{0} became the active controller after {2} without one.", "После {2} без контроллера им стал {0}.") \
+	X(B_ELECTED, "{0} became the active controller after {2} without one.", "Контроллера не было {2}, затем им стал {0}.") \
 	X(B_NONE_ACTIVE, "There was no active controller{2}.", "Активного контроллера не было{2}.") \
 	X(B_NONE_TO_THE_END, "There was no active controller{1}.", "Активного контроллера не было{1}.") \
 	X(B_PARTITIONS, "The {1} partitions of {0} are written and read in parallel, by up to {1} consumers of a group.", \
@@ -100,34 +100,35 @@
 	  "Для выборов контроллера нужен каждый участник кворума, поэтому отказать не может ни один.") \
 	X(B_LATENCY, "Half were acknowledged within {0}, 99 % within {1}.", "Половина подтверждена за {0}, 99 % — за {1}.") \
 	X(B_ACKS_ONE, "only the leader acknowledges", "запись подтверждает один лидер") \
-	X(B_LINGER, "the client waits up to that many milliseconds to fill a batch", "клиент копит пакет не дольше стольких миллисекунд") \
-	X(B_BATCH_SIZE, "a partition's batch holds at most that many bytes", "пакет для партиции вмещает не больше стольких байт") \
+	X(B_LINGER, "the client waits up to that many milliseconds to fill a batch", \
+	  "клиент копит пакет не дольше указанного числа миллисекунд") \
+	X(B_BATCH_SIZE, "a partition's batch holds at most that many bytes", \
+	  "пакет для партиции вмещает не больше указанного числа байт") \
 	X(B_JOINED_BATCHES, "a partition's batch holds that many bytes (kchaos joins batches)", \
-	  "пакет для партиции вмещает столько байт (kchaos объединяет пакеты)") \
+	  "пакет для партиции вмещает указанное число байт (kchaos объединяет пакеты)") \
 	X(B_INTACT, "All {0} acknowledged {0:record|records} of {1} {0:is|are} there, once and in order.", \
 	  "Все подтверждённые записи {1} ({0}) на месте, по порядку и без дубликатов.") \
 	X(B_TOTALS, "In all, {0}, which kchaos did not check: a write that timed out may still arrive, duplicating its retry.", \
-	  "За весь прогон {0}; kchaos их не проверял, а после тайм-аута запись может сохраниться и задвоиться при повторе.") \
+	  "За весь прогон {0}; kchaos их не проверял: запись, не подтверждённая вовремя, могла сохраниться, и повтор создал бы дубликат.") \
 	X(B_SIZES, "On disk: {1}.", "На дисках: {1}.") \
 	X(B_OUT, "{0} for {1}: {4}.", "{0} (простой — {1}): {4}.") \
 	X(B_OUT_OPEN, "{0} until the end of the run: {2}.", "{0} до конца прогона: {2}.") \
 	X(B_RESUMED, "{0} {1:was|were} available again after {3}.", "{0} снова {1:заработал|заработали|заработали}; простой длился {3}.") \
-	X(B_NOTHING_TO_READ, "{0} {1:was|were} without new records.", "{0} не {1:получал|получали|получали} новых записей.") \
-	X(B_START_UNSEEN, "{0}, from an uncertain start", "{0}, начало известно неточно") \
+	X(B_NOTHING_TO_READ, "{0} {1:was|were} left with nothing to read.", "{0} не {1:получал|получали|получали} новых записей.") \
 	X(B_RETRIED, "The client retries silently; a script with its time limit would presumably have timed out.", \
 	  "Клиент молча повторяет запрос; скрипт с таким же сроком, вероятно, получил бы тайм-аут.") \
 	X(B_REFUSED, "By {0:its log|their logs}, {1} refused writes with {3}.", \
 	  "{1} {0:отклонял|отклоняли|отклоняли} запись с ошибкой {3}.") \
 	X(B_LOG_LINE, "{0} {1}:", "{0} {1}:") \
 	X(B_ISR_ENDED, "{2:The|The smallest} ISR of {3} had {1} {1:replica|replicas} in the end", \
-	  "{2:В|В наименьшем|В наименьшем} ISR {3} в конце {1:была|было|было} {1=одна} {1:реплика|реплики|реплик}") \
+	  "{2:В|В наименьшем|В наименьшем} ISR {3} в конце {1:была|были|было} {1=одна} {1:реплика|реплики|реплик}") \
 	X(B_ISR_SHRANK, "{2:The|The smallest} ISR of {3} shrank from {0} to {1} {1:replica|replicas}", \
 	  "{2:ISR|Наименьший ISR|Наименьший ISR} {3} сократился с {0=одной} до {1=одной} {1:реплики|реплик|реплик}") \
 	X(B_ISR_GREW, "{2:The|The smallest} ISR of {3} grew from {0} to {1} {1:replica|replicas}", \
 	  "{2:ISR|Наименьший ISR|Наименьший ISR} {3} вырос с {0=одной} до {1=одной} {1:реплики|реплик|реплик}") \
-	X(B_ISR_FROZEN, "; without a controller it cannot change", "; без контроллера он не меняется") \
-	X(B_HEALTHY, "In the end all nodes were up, all replicas in sync, and nothing was stalled.", \
-	  "В конце все узлы работали, все реплики были синхронны, и ничто не простаивало.") \
+	X(B_ISR_FROZEN, "; without a controller it can no longer change", "; без контроллера он больше не меняется") \
+	X(B_HEALTHY, "In the end all nodes were up and all replicas in sync.", \
+	  "В конце все узлы работали и все реплики были синхронны.") \
 	X(B_UNHEALTHY, "In the end, {1}.", "В конце {1}.") \
 	X(B_UNEVEN, "{0} led {1} of {2} partitions, as Kafka moves leaders back only periodically.", \
 	  "{0} — лидер {1} из {2} партиций: Kafka возвращает лидеров лишь периодически.") \
@@ -140,6 +141,16 @@
 	X(B_SOME_BROKERS, "{0} {1:was|were} still answered by some brokers.", \
 	  "{0} {1:получал|получали|получали} ответы от части брокеров.") \
 	X(STEP_FAILED, "{0} (the action failed)", "{0} (действие не удалось)") \
+	X(B_WRITES_ENDED, "Writing to {0} stopped until the end of the run", "Запись в {0} остановилась до конца прогона") \
+	X(B_READS_ENDED, "The group {0} stalled until the end of the run", "Группа {0} остановилась до конца прогона") \
+	X(B_WRITES_RARE, "{0} got no record, but none was overdue", "В {0} не было записей, но их паузы и обычно так долги") \
+	X(B_PROGRAM_EXITED, "{0} had exited", "программа {0} завершилась") \
+	X(B_RESUMED_WHY, "{0} {1:was|were} available again after {3} in which {4}.", \
+	  "{0} снова {1:заработал|заработали|заработали}; простой длился {3}, в это время {4}.") \
+	X(STEP_MORE_ACTIONS, "{0} more {0:action|actions}", "ещё {0} {0:действие|действия|действий}") \
+	X(B_IN_CLUSTER, "In the whole cluster: {0}.", "Во всём кластере: {0}.") \
+	X(B_NEVER_WROTE, "No topic of your programs got a record in this run.", \
+	  "Топики ваших программ не получили за прогон ни одной записи.") \
 	X(B_MADE_BY, "kchaos {0}, {1} UTC.", "kchaos {0}, {1} UTC.")
 /* clang-format on */
 

@@ -84,7 +84,7 @@
 	X(R_NOT_IN_TIME, "{0} {1:was|were} not answered in time", "{0} не {1:получал|получали|получали} ответов вовремя") \
 	X(R_OUT, "{0} for {1}, from {2} to {3}: {4}.", "{0}: {4}; простой длился {1} (от {2} до {3}).") \
 	X(R_OUT_OPEN, "{0} from {1} to the end of the run: {2}.", "{0} от отметки {1} и до конца прогона: {2}.") \
-	X(R_UP_TO, "up to {0}", "не дольше {0}") \
+	X(R_UP_TO, "up to {0}", "до {0}") \
 	X(R_RESUMED, "{0} {1:was|were} available again {1:at|by} {2}, after an outage of {3} in which {4}.", \
 	  "{0} снова {1:заработал на|заработали к|заработали к} отметке {2}; простой длился {3}, в это время {4}.") \
 	X(R_FIRST_THEN, "at first {0}; then {1}", "сначала {0}; затем {1}") \
@@ -145,9 +145,9 @@
 	X(T_OLD_LEADER, "old leader", "прежний лидер") \
 	X(T_NEW_LEADER, "new leader", "новый лидер") \
 	X(R_ISR_SAME, "{2:The|The smallest} ISR had {0} {0:replica|replicas} throughout", \
-	  "{2:В|В наименьшем|В наименьшем} ISR всё время {0:была|было|было} {0=одна} {0:реплика|реплики|реплик}") \
+	  "{2:В|В наименьшем|В наименьшем} ISR всё время {0:была|были|было} {0=одна} {0:реплика|реплики|реплик}") \
 	X(R_ISR_SAME_AGAIN, "{2:The|The smallest} ISR had {0} {0:replica|replicas} at the start and in the end", \
-	  "{2:В|В наименьшем|В наименьшем} ISR в начале и в конце {0:была|было|было} {0=одна} {0:реплика|реплики|реплик}") \
+	  "{2:В|В наименьшем|В наименьшем} ISR в начале и в конце {0:была|были|было} {0=одна} {0:реплика|реплики|реплик}") \
 	X(R_ISR_DIPPED, "{2:The|The smallest} ISR fell to {0} {0:replica|replicas} and had {1} in the end", \
 	  "{2:ISR|Наименьший ISR|Наименьший ISR} сокращался до {0=одной} {0:реплики|реплик|реплик}, а в конце в нём {1:была|было|было} {1=одна}") \
 	X(R_ISR_SHRANK, "{2:The|The smallest} ISR shrank from {0} to {1} {1:replica|replicas}", \

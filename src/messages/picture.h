@@ -46,6 +46,7 @@
 	X(PICTURE_KEY_OFFLINE, "offline", "офлайн") \
 	X(PICTURE_KEY_CHANGED, "changed", "изменилось") \
 	/* the summary */ \
+	X(PICTURE_SAYS_TROUBLED, "{0}, {1} of them under a fault or not responding", "{0}, из них под сбоем или без ответа: {1}") \
 	X(PICTURE_SAYS_NODES, "{0} nodes up", "работает узлов: {0}") \
 	X(PICTURE_SAYS_CONTROLLER, "active controller: {0}", "активный контроллер: {0}") \
 	X(PICTURE_SAYS_IN_SYNC, "{0} replicas in sync", "реплик в ISR: {0}") \

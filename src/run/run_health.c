@@ -113,9 +113,10 @@ static void health_add_trouble(const struct running_scenario *r, const struct he
 	struct message m;
 
 	message_pool_begin(&pool);
-	m = ailments_text(&(struct episode_filter){h, r->topology, 0, -1,
-						   EPISODES_NEW | EPISODES_OPEN},
-			  WEIGHT_DOUBT);
+	m = ailments_text(
+		&(struct episode_filter){
+			h, r->topology, 0, -1, EPISODES_NEW | EPISODES_OPEN, {0}},
+		WEIGHT_DOUBT);
 	if (m.en)
 		strbuf_addf(seen, "%s%s", seen->len ? "; " : "", m.en);
 	message_pool_end(&pool);

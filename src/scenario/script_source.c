@@ -20,6 +20,7 @@ enum { SCRIPT_BYTES = 128 * 1024, SCRIPT_MATCHES = 16, SCRIPT_GROUPS = 8 };
 static const char *const topic_patterns[] = {
 	"topics?(_?name|_in|_out)?[\"']? {0,30}(: str )?(:?=|:) ?[[]?" QUOTED_TOPIC,
 	"(producer[.]send|[.]send_and_wait|[.]produce|consumer|subscribe)[(][[:space:]]{0,40}[[]?" QUOTED_TOPIC,
+	"[.]send[(][[:space:]]{0,40}" QUOTED_TOPIC ",",
 	"env[a-z.]{0,9}[(][\"'][a-z_]{0,30}topic[a-z_]{0,30}[\"'], ?" QUOTED_TOPIC,
 	"--topic[\"'][^)]{0,80}default=" QUOTED_TOPIC,
 };

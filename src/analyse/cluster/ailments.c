@@ -20,8 +20,9 @@ void find_health(struct findings *f)
 struct episode_filter episodes_of_run(const struct findings *f, unsigned only,
 				      int64_t longer_than_ns)
 {
-	return (struct episode_filter){f->health, &f->run->header.topology, f->end_ns,
-				       longer_than_ns, only};
+	return (struct episode_filter){f->health, &f->run->header.topology,
+				       f->end_ns, longer_than_ns,
+				       only,      {0}};
 }
 
 static bool episode_is_meant(const struct episode_filter *which, const struct episode *x)
@@ -30,7 +31,12 @@ static bool episode_is_meant(const struct episode_filter *which, const struct ep
 			  (x->is_open ? EPISODES_OPEN : 0U);
 
 	return (traits & which->only) == which->only &&
-	       episode_ns(x, which->now_ns) > which->longer_than_ns;
+	       episode_ns(x, which->now_ns) > which->longer_than_ns &&
+	       (!span_ns(which->within) ||
+		span_ns(span_within(
+			(struct span){x->from_ns,
+				      x->from_ns + episode_ns(x, which->now_ns)},
+			which->within)));
 }
 
 static void ailment_add_nodes(struct ailment *a, const struct topology *t,
@@ -166,7 +172,7 @@ struct message ailments_text(const struct episode_filter *which,
 
 struct message health_start_text(const struct health *h, const struct topology *t)
 {
-	const struct episode_filter old = {h, t, 0, -1, EPISODES_OLD};
+	const struct episode_filter old = {h, t, 0, -1, EPISODES_OLD, {0}};
 	struct message all = ailments_text(&old, WEIGHT_DEGRADED);
 
 	ailment_append(&all, &old, SYMPTOM_DOWN);
@@ -176,7 +182,7 @@ struct message health_start_text(const struct health *h, const struct topology *
 
 struct message health_fragile_text(const struct health *h, const struct topology *t)
 {
-	struct ailment topics = ailment_of(&(struct episode_filter){h, t, 0, -1, 0},
+	struct ailment topics = ailment_of(&(struct episode_filter){h, t, 0, -1, 0, {0}},
 					   SYMPTOM_FRAGILE);
 	struct message all = message_of_names(&topics.subjects);
 

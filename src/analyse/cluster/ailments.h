@@ -24,6 +24,8 @@ struct episode_filter {
 	int64_t longer_than_ns;
 	/* each of these must hold; old ones were there at the start */
 	unsigned only;
+	/* They overlap this time; empty: any. */
+	struct span within;
 };
 struct episode_filter episodes_of_run(const struct findings *f, unsigned only,
 				      int64_t longer_than_ns);

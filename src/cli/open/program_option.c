@@ -47,13 +47,44 @@ static bool compose_may_create(const struct compose *c, const char *topic)
 	return false;
 }
 
+static bool compose_creates_no_topic_by_use(const struct compose *c)
+{
+	for (size_t i = 0; c && i < c->n_services; i++)
+		if (text_list_has(&c->services[i].spec.env,
+				  "KAFKA_AUTO_CREATE_TOPICS_ENABLE=false"))
+			return true;
+	return false;
+}
+
+/* Such a script would wait for its topic until the run is over. */
+static void program_report_no_topic(const struct cli *cli, const struct compose *c,
+				    const struct script_source *all, struct diags *d)
+{
+	const struct script_source *client = NULL;
+
+	for (size_t i = 0; i < cli->programs.len; i++) {
+		if (all[i].topics.len)
+			return;
+		if (!client && all[i].servers.len + all[i].variables.len &&
+		    script_names_workload(all[i].file))
+			client = &all[i];
+	}
+	if (client && compose_creates_no_topic_by_use(c))
+		diags_report(
+			d, CODE_PROGRAM_ADDRESS, NULL,
+			"no topic was found in the text of %s, and the cluster creates none by itself; name it with '--create-topic'",
+			client->file);
+}
+
 static void program_choose_topics(const struct cli *cli, const struct compose *c,
-				  struct script_source *all)
+				  struct script_source *all, struct diags *d)
 {
 	bool is_guessed = !cli->count[OPTION_CREATE_TOPIC];
 
 	for (size_t i = 0; i < cli->programs.len; i++)
 		is_guessed &= !all[i].creates_topics;
+	if (is_guessed)
+		program_report_no_topic(cli, c, all, d);
 	for (size_t i = 0; i < cli->programs.len; i++) {
 		struct text_list named = all[i].topics;
 
@@ -135,7 +166,7 @@ int program_option_lines(const struct cli *cli, const struct plan *plan,
 		script_source_read(&all[i], cli->programs.items[i], ".");
 		program_choose_variables(c, cli->programs.items[i], &all[i]);
 	}
-	program_choose_topics(cli, c, all);
+	program_choose_topics(cli, c, all, d);
 	if (c)
 		program_add_ports(plan, c, all, cli->programs.len, &out->cluster, d);
 	for (size_t i = 0; i < cli->programs.len; i++) {

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "base/strbuf.h"
 #include "base/utf8.h"
+#include "model/kafka/log_format.h"
 
 #include <ctype.h>
 
@@ -59,7 +60,7 @@ static const char *output_take_word(const char *p, size_t *depth, char *word)
 	return p + (len ? len : 1);
 }
 
-char *line_classify(const char *plain, enum line_weight *out_weight)
+static char *line_classify_words(const char *plain, enum line_weight *out_weight)
 {
 	enum line_weight weight = isblank((unsigned char)*plain) ? LINE_DETAIL
 								 : LINE_PLAIN;
@@ -90,6 +91,21 @@ char *line_classify(const char *plain, enum line_weight *out_weight)
 	if (!name)
 		name = xstrdup(strbuf_text(&kind));
 	strbuf_release(&kind);
+	return name;
+}
+
+/* A logger writes JSON, too. Its errors are known by their message. */
+char *line_classify(const char *plain, enum line_weight *out_weight)
+{
+	static const char *const keys[] = {"message", "msg", NULL};
+	char *message = *plain == '{' && log_line_level(plain) == LINE_IS_ERROR
+				? log_line_field(plain, keys)
+				: NULL;
+	char *name = line_classify_words(message ? message : plain, out_weight);
+
+	if (message && *out_weight < LINE_COMPLAINT)
+		*out_weight = LINE_COMPLAINT;
+	free(message);
 	return name;
 }
 

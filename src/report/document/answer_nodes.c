@@ -3,6 +3,8 @@
 #include "report/sections/cluster_story.h"
 #include "report/sections/records_story.h"
 
+#include "analyse/application/programs.h"
+#include "analyse/cluster/ailments.h"
 #include "base/mem.h"
 
 /* Of the user's topics and Kafka's own, as kafka-topics would list them. */
@@ -78,13 +80,33 @@ static void faults_add_clients(struct writer *w, struct message_list *faults,
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		if (availability_is_out(availability_at_end(w->f, i, s)))
 			message_list_add(&out, w_client(w, i));
-	for (struct subject x = {0}; programs_next_subject(w, s, ALL_KINDS, &x);)
-		if (programs_subject_has_stopped(w, s, &x))
-			message_list_add(faults, MESSAGE(B_STALLED_AT_END,
-							 subject_name(w->f, &x)));
 	if (out.len)
 		message_list_add(faults, MESSAGE(R_STILL_OUT, message_list_and(&out),
 						 name_form(out.len)));
+}
+
+static void faults_add_users(struct writer *w, struct message_list *faults, struct span s)
+{
+	const size_t most = faults->len + NAMES_SHOWN;
+
+	for (size_t i = 0; w->f->programs && i < w->plan->n_programs; i++)
+		if (program_state_at(&w->f->programs[i], s.to_ns - 1) ==
+		    PROGRAM_HAS_EXITED)
+			message_list_add(
+				faults, MESSAGE(B_PROGRAM_EXITED,
+						message_code(w->plan->programs[i].name)));
+	for (struct subject x = {0};
+	     faults->len < most && subject_next_watched(w->f, &x);)
+		if (subject_has_stopped(w->f, &x, s))
+			message_list_add(faults, MESSAGE(B_STALLED_AT_END,
+							 subject_name(w->f, &x)));
+	if (w->f->health) {
+		struct episode_filter which = episodes_of_run(w->f, EPISODES_NEW,
+							      health_told_ns(w->f));
+
+		which.within = (struct span){s.to_ns - 1, s.to_ns};
+		message_list_add(faults, ailments_text(&which, WEIGHT_OUTAGE));
+	}
 }
 
 /* What was seen to be wrong at the end of the question's phases. */
@@ -102,6 +124,7 @@ static struct message_list health_faults(struct writer *w, const struct answer_q
 				 MESSAGE(R_OUT_OF_SYNC, isr->replicas - isr->in_sync,
 					 isr->replicas));
 	faults_add_clients(w, &faults, q->s);
+	faults_add_users(w, &faults, q->s);
 	return faults;
 }
 

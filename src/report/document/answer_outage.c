@@ -1,7 +1,9 @@
 /* answer_outage.c - did the workloads go on? Those that went through the same share a sentence. */
 #include "report/document/answers.h"
 #include "report/sections/watch_story.h"
+#include "report/sections/whole_cluster.h"
 
+#include "analyse/cluster/ailments.h"
 #include "analyse/common/partition_history.h"
 #include "analyse/workloads/spans.h"
 #include "base/mem.h"
@@ -256,7 +258,7 @@ static void course_set_outage(struct writer *w, struct course *c, struct span s,
 	c->is_partial = c->is_uneven &&
 			2 * window_total_ns(w->f, c->window, s) < worst->outage.ns;
 	if (course_start_is_unseen(w->f, c))
-		c->why = WORDED(w, MSG_R_START_UNSEEN, c->why);
+		c->why = MESSAGE(R_START_UNSEEN, c->why);
 	if (c->extent.from_ns + late_ns < s.from_ns && c->extent.to_ns <= s.to_ns &&
 	    !c->window->outage.open)
 		c->what = MSG_R_RESUMED;
@@ -327,6 +329,8 @@ struct course_group {
 	struct message_list names;
 	/* Their names, with a remark where only some partitions were out. */
 	struct message_list remarked;
+	/* No answer has told of one of their outages before. */
+	bool is_new;
 };
 
 static void course_group_add(struct writer *w, struct course_group *g,
@@ -369,8 +373,10 @@ static void course_group_say(struct writer *w, const struct course_group *g)
 					 : w_clients_named(w, g->kind, &g->names);
 
 	if (c->what == MSG_R_RESUMED) {
-		w_say(w, WORDED(w, c->what, subject, n, w_when(w, g->last_end_ns),
-				course_group_length(w, g), c->why));
+		w_say(w,
+		      WORDED(w, g->is_new && !w->is_verbose ? MSG_B_RESUMED_WHY : c->what,
+			     subject, n, w_when(w, g->last_end_ns),
+			     course_group_length(w, g), c->why));
 		return;
 	}
 	effect = WORDED(w, c->what, subject, n, from, to, c->why);
@@ -397,7 +403,7 @@ static void courses_say_first(struct writer *w, struct course *all, size_t len)
 	for (struct course *c = all; c < all + len; c++)
 		if (courses_match(&first, c)) {
 			course_group_add(w, &g, c);
-			(void)course_is_new(w, c);
+			g.is_new |= course_is_new(w, c);
 			c->what = MSG_COUNT;
 		}
 	course_group_say(w, &g);
@@ -491,6 +497,27 @@ static bool course_is_wanted(const struct writer *w, const struct answer_query *
 		       : programs.stopped || programs.unseen;
 }
 
+static void answer_say_watches(struct writer *w, const struct answer_query *q)
+{
+	struct message all = sentences_join(story_watches_within(w->f, q->s));
+
+	if (all.en)
+		w_say(w, MESSAGE(OUTPUT_BY_BROKERS, all));
+}
+
+/* kchaos' clients may work while the rest of an external cluster does not. */
+static void answer_say_whole_cluster(struct writer *w, const struct answer_query *q)
+{
+	struct episode_filter which = episodes_of_run(w->f, EPISODES_NEW,
+						      health_told_ns(w->f));
+	struct message all;
+
+	which.within = q->s;
+	all = ailments_text(&which, WEIGHT_OUTAGE);
+	if (all.en)
+		w_say(w, MESSAGE(B_IN_CLUSTER, all));
+}
+
 void answer_outage(struct writer *w, const struct answer_query *q)
 {
 	struct course *all = xcalloc(w->plan->n_workloads + 1, sizeof(*all));
@@ -516,7 +543,9 @@ void answer_outage(struct writer *w, const struct answer_query *q)
 		    !w->f->workloads[i].measurable && !w->f->workloads[i].perf)
 			w_say(w, MESSAGE(NOT_MEASURABLE, w_workload_name(w, i)));
 	if (!w->plan->n_programs && question_means_all(w, q, ANSWER_OUTAGE))
-		w_say_all(w, story_watches_within(w->f, q->s));
+		answer_say_watches(w, q);
+	if (w->f->health && question_means_all(w, q, ANSWER_OUTAGE))
+		answer_say_whole_cluster(w, q);
 	free(all);
 }
 

@@ -17,6 +17,15 @@ bool programs_may_write(const struct writer *w)
 	return false;
 }
 
+static bool programs_have_printed_errors(const struct writer *w)
+{
+	for (size_t i = 0; w->f->programs && i < w->plan->n_programs; i++)
+		for (size_t k = 0; k < w->f->programs[i].output.len; k++)
+			if (w->f->programs[i].output.lines[k].weight >= LINE_COMPLAINT)
+				return true;
+	return false;
+}
+
 void programs_say_totals(struct writer *w)
 {
 	struct message_list all = {0};
@@ -30,10 +39,12 @@ void programs_say_totals(struct writer *w)
 	if (n > TOTALS_TOLD)
 		message_list_add(&all, MESSAGE(TOTALS_MORE, n - TOTALS_TOLD));
 	if (n && (w->is_verbose || w_first_time(w, "totals at all")))
-		w_say(w, WORDED(w,
-				w_first_time(w, "totals") ? MSG_TOTALS_COMPARE
-							  : MSG_TOTALS_UNCHECKED,
-				message_list_and(&all)));
+		w_say(w,
+		      WORDED(w,
+			     programs_have_printed_errors(w) && w_first_time(w, "totals")
+				     ? MSG_TOTALS_COMPARE
+				     : MSG_TOTALS_UNCHECKED,
+			     message_list_and(&all)));
 }
 
 /* ---- which topics and groups show how the programs fared ---- */
@@ -85,6 +96,14 @@ bool programs_next_subject(const struct writer *w, struct span s, unsigned kinds
 	return false;
 }
 
+bool scripts_never_wrote(const struct writer *w)
+{
+	struct subject x = {0};
+
+	return programs_may_write(w) && findings_lack_traffic(w->f) &&
+	       !programs_next_subject(w, (struct span){0}, ALL_KINDS, &x);
+}
+
 static unsigned workload_subject_kinds(const struct workload_plan *p)
 {
 	return p->kind == WORKLOAD_PRODUCE   ? KIND_BIT(SUBJECT_TOPIC)
@@ -128,8 +147,17 @@ unsigned question_subject_kinds(const struct writer *w, const struct answer_quer
 	unsigned kinds = 0;
 
 	if (!question_has_answer(q, ANSWER_OUTAGE) ||
-	    question_means_all(w, q, ANSWER_OUTAGE) || question_names_program(w, q))
+	    question_means_all(w, q, ANSWER_OUTAGE))
 		return ALL_KINDS;
+	for (size_t i = 0; i < q->question->n_answers; i++) {
+		const char *of = q->question->answers[i].of;
+		const struct workload_plan *p = of ? plan_program(w->plan, of) : NULL;
+
+		if (p && p->program_role != PROGRAM_CONSUMER)
+			kinds |= KIND_BIT(SUBJECT_TOPIC);
+		if (p && p->program_role != PROGRAM_PRODUCER)
+			kinds |= KIND_BIT(SUBJECT_GROUP);
+	}
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
 		if (question_means(w, q, ANSWER_OUTAGE, i))
 			kinds |= workload_subject_kinds(&w->plan->workloads[i]);
@@ -145,7 +173,11 @@ enum progress_kind {
 	PROGRESS_RESUMED,
 	PROGRESS_STOPPED,
 	PROGRESS_STILL_STOPPED,
+	/* Its stall lasts to the end of the run. */
+	PROGRESS_ENDED,
 	PROGRESS_UNSEEN,
+	/* Of a topic: its usual wait for a record is longer than the time in question. */
+	PROGRESS_RARE,
 	/* Of a group: at the end, or only for a while, nothing came to read. */
 	PROGRESS_IDLE,
 	PROGRESS_KEPT_UP,
@@ -154,7 +186,7 @@ enum progress_kind {
 
 struct progress {
 	enum progress_kind kind;
-	/* In full if it has ended; empty: there was none. */
+	/* In full; empty: there was none. */
 	struct span stall;
 };
 
@@ -171,6 +203,8 @@ static enum progress_kind progress_without_stall(const struct findings *f,
 	free(idle.at);
 	if (subject_outage_within(f, x, s).is_partly_seen)
 		return PROGRESS_UNSEEN;
+	if (x->kind == SUBJECT_TOPIC && topic_growth_within(f, x->watch, s) == 0)
+		return PROGRESS_RARE;
 	return is_idle ? PROGRESS_IDLE : was_idle ? PROGRESS_KEPT_UP : PROGRESS_STEADY;
 }
 
@@ -202,15 +236,23 @@ static struct progress progress_of(const struct findings *f, const struct subjec
 	const struct span end = {s.to_ns - 2 * NS_PER_S, s.to_ns - NS_PER_S};
 	struct subject_outage last = subject_outage_within(f, x, end);
 	struct subject_outage pause = watch_stall_of_phases(f, x, s);
+	struct subject_outage unended = subject_unended_outage(f, x);
 	struct span part = subject_outage_span(&pause), whole;
 
+	if (unended.is_open && unended.from_ns >= s.from_ns &&
+	    unended.from_ns + stall_threshold_ns(x->watch) / 2 < s.to_ns)
+		return (struct progress){PROGRESS_ENDED, subject_outage_span(&unended)};
 	if (!pause.ns)
 		return (struct progress){.kind = progress_without_stall(f, x, s, end)};
-	if (last.ns && watch_stalls_at(x->watch, s.to_ns))
+	if (last.ns && watch_stalls_at(x->watch, s.to_ns)) {
+		const struct outage *o = subject_stall_in(f, x, end);
+
 		return (struct progress){stall_began_before(f, x, end, s)
 						 ? PROGRESS_STILL_STOPPED
-						 : PROGRESS_STOPPED,
-					 subject_outage_span(&last)};
+					 : o && o->open ? PROGRESS_ENDED
+							: PROGRESS_STOPPED,
+					 o ? outage_sure(o) : part};
+	}
 	if (last.is_partly_seen)
 		return (struct progress){PROGRESS_UNSEEN, part};
 	whole = watch_ended_stall(x->watch, part, s.to_ns);
@@ -221,13 +263,13 @@ static struct progress progress_of(const struct findings *f, const struct subjec
 
 static bool progress_has_stopped(struct progress p)
 {
-	return p.kind == PROGRESS_STOPPED || p.kind == PROGRESS_STILL_STOPPED;
+	return p.kind >= PROGRESS_STOPPED && p.kind <= PROGRESS_ENDED;
 }
 
-bool programs_subject_has_stopped(const struct writer *w, struct span s,
-				  const struct subject *x)
+bool subject_has_stopped(const struct findings *f, const struct subject *x, struct span s)
 {
-	return progress_has_stopped(progress_of(w->f, x, s));
+	return x->is_active && x->is_measured &&
+	       progress_has_stopped(progress_of(f, x, s));
 }
 
 struct program_progress programs_progress(const struct writer *w, struct span s,
@@ -242,7 +284,7 @@ struct program_progress programs_progress(const struct writer *w, struct span s,
 			all.stopped++;
 		} else if (p.kind == PROGRESS_IDLE) {
 			all.idle++;
-		} else if (p.kind == PROGRESS_UNSEEN) {
+		} else if (p.kind == PROGRESS_UNSEEN || p.kind == PROGRESS_RARE) {
 			all.unseen++;
 		} else {
 			all.going++;
@@ -317,17 +359,19 @@ static struct message partition_obstacle(const struct writer *w,
 
 static struct message progress_add_why_stopped(struct writer *w,
 					       const struct answer_query *q,
-					       const struct subject *x, struct progress p,
+					       const struct subject *x,
 					       const struct stall_cause *c,
 					       struct message m)
 {
 	const struct controller_span *active = controller_at_end(w->f, q->s);
-	struct message why = partition_obstacle(w, q, x, c->longest, p.stall, true);
+	struct message why = partition_obstacle(
+		w, q, x, c->longest, (struct span){q->s.to_ns - NS_PER_S, q->s.to_ns},
+		true);
 
 	if (!why.en)
-		return MESSAGE(B_KAFKA_IS_READY, m);
+		return c->longest->to_ns <= q->s.to_ns ? MESSAGE(B_KAFKA_IS_READY, m) : m;
 	if (!w->is_verbose && !w_first_time(w, "why %zu %s", q->last, why.en))
-		return MESSAGE(B_SAME_REASON, m);
+		return m;
 	return MESSAGE(P_OF, m,
 		       active && active->node < 0 ? MESSAGE(B_AND_NO_CONTROLLER, why)
 						  : why);
@@ -348,7 +392,7 @@ static struct message progress_add_why(struct writer *w, const struct answer_que
 	if (!c.longest || p.kind == PROGRESS_UNSEEN)
 		return m;
 	if (progress_has_stopped(p))
-		return progress_add_why_stopped(w, q, x, p, &c, m);
+		return progress_add_why_stopped(w, q, x, &c, m);
 	why = partition_obstacle(w, q, x, c.longest, p.stall, false);
 	if (why.en && p.kind == PROGRESS_PAUSED)
 		m = MESSAGE(P_OF, m, why);
@@ -370,6 +414,8 @@ static void progress_say(struct writer *w, const struct answer_query *q,
 		[PROGRESS_STOPPED] = {MSG_B_WRITES_STOPPED, MSG_B_READS_STOPPED},
 		[PROGRESS_STILL_STOPPED] = {MSG_B_WRITES_STILL_STOPPED,
 					    MSG_B_READS_STILL_STOPPED},
+		[PROGRESS_ENDED] = {MSG_B_WRITES_ENDED, MSG_B_READS_ENDED},
+		[PROGRESS_RARE] = {MSG_B_WRITES_RARE, MSG_B_WRITES_RARE},
 		[PROGRESS_UNSEEN] = {MSG_B_WRITES_UNSEEN, MSG_B_READS_UNSEEN},
 		[PROGRESS_IDLE] = {MSG_B_READS_IDLE, MSG_B_READS_IDLE},
 		[PROGRESS_KEPT_UP] = {MSG_B_READS_KEPT_UP, MSG_B_READS_KEPT_UP},
@@ -402,8 +448,8 @@ void programs_say_progress(struct writer *w, const struct answer_query *q)
 
 	if (!w->plan->n_programs)
 		return;
-	if (kinds & KIND_BIT(SUBJECT_TOPIC) && findings_lack_traffic(w->f))
-		w_say(w, MESSAGE(OUTPUT_BY_BROKERS, MESSAGE_PLAIN(WATCH_NO_TOPIC)));
+	if (kinds & KIND_BIT(SUBJECT_TOPIC) && scripts_never_wrote(w))
+		w_say(w, MESSAGE_PLAIN(B_NEVER_WROTE));
 	n = progresses_say(w, q, kinds, false, progresses_say(w, q, kinds, true, 0));
 	if (n > PROGRESSES_TOLD)
 		w_say(w, MESSAGE(LEFT_OUT, n - PROGRESSES_TOLD));
@@ -419,13 +465,4 @@ void programs_write_counts(struct writer *w, const struct answer_query *q)
 	all = sentences_join(story_watches_within(w->f, q->s));
 	if (all.en)
 		w_paragraph(w, MESSAGE(OUTPUT_BY_BROKERS, all));
-}
-
-bool question_names_program(const struct writer *w, const struct answer_query *q)
-{
-	for (size_t i = 0; q->question && i < q->question->n_answers; i++)
-		if (q->question->answers[i].of &&
-		    plan_program(w->plan, q->question->answers[i].of))
-			return true;
-	return false;
 }

@@ -77,7 +77,7 @@ size_t answer_collect_errors(const struct writer *w, const struct answer_query *
 /* answer_programs.c. `kinds` are KIND_BIT()s of SUBJECT_TOPIC and SUBJECT_GROUP. */
 #define KIND_BIT(kind) (1U << (unsigned)(kind))
 #define ALL_KINDS      (KIND_BIT(SUBJECT_TOPIC) | KIND_BIT(SUBJECT_GROUP))
-bool question_names_program(const struct writer *w, const struct answer_query *q);
+
 /* Topics if it is about writing, groups if about reading. */
 unsigned question_subject_kinds(const struct writer *w, const struct answer_query *q);
 /* The topics and groups that show how the programs fared within `s`. Zero `x` first. */
@@ -85,8 +85,9 @@ bool programs_next_subject(const struct writer *w, struct span s, unsigned kinds
 			   struct subject *x);
 /* Does the workload only imitate a program of the run? Then the answers are about that program. */
 bool workload_stands_in(const struct writer *w, size_t workload, struct span s);
-bool programs_subject_has_stopped(const struct writer *w, struct span s,
-				  const struct subject *x);
+/* Of any watched topic or group, at the end of `s`. */
+bool subject_has_stopped(const struct findings *f, const struct subject *x,
+			 struct span s);
 /* Is it what the experiment is about? A load test, a probe of the cluster and a stand-in are not. */
 bool workload_is_main(const struct writer *w, size_t workload);
 /* Counts those topics and groups, by their state at the end. */
@@ -107,6 +108,8 @@ answer_fn programs_say_progress, programs_write_counts;
 answer_fn programs_say_errors;
 /* What their topics got in the whole run, unless ids or the capture have counted records. */
 void programs_say_totals(struct writer *w);
+/* No topic or group shows any work of theirs, so what kchaos' clients did says nothing about them. */
+bool scripts_never_wrote(const struct writer *w);
 /* Then nothing is inferred about scripts. */
 bool programs_may_write(const struct writer *w);
 

@@ -6,9 +6,6 @@
 #include "base/str.h"
 #include "report/document/sections.h"
 
-/* A run with more steps than this is no assignment, and each picture costs a pass over its events. */
-enum { STEPS_DRAWN = 30 };
-
 static bool figures_have_place(const struct figure_shelf *shelf)
 {
 	return shelf->file || shelf->medium != MEDIUM_MARKDOWN;
@@ -92,7 +89,7 @@ bool figure_of_cluster(struct writer *w, struct picture_moment m, size_t step)
 	struct err ignored = {0};
 	bool is_png;
 
-	if (!figures_have_place(w->figures) || step > STEPS_DRAWN)
+	if (!figures_have_place(w->figures))
 		return false;
 	cluster_picture_svg(w->f, m, w->lang, &svg);
 	is_png = w->figures->medium == MEDIUM_WORD &&

@@ -44,6 +44,8 @@ void write_goal(struct writer *w)
 
 /* ---- phases ---- */
 
+enum { ACTIONS_NAMED = 8 };
+
 struct message phase_actions_text(struct writer *w, size_t phase)
 {
 	struct message_list all = {0};
@@ -58,7 +60,7 @@ struct message phase_actions_text(struct writer *w, size_t phase)
 		struct message text;
 
 		if (a->phase != (int)phase || a->is_inner || a->traits & ACTION_WAITS ||
-		    n++ >= NAMES_SHOWN)
+		    n++ >= ACTIONS_NAMED)
 			continue;
 		text = sentence_action_done(w->f, a);
 		if (a->killed.len)
@@ -66,9 +68,8 @@ struct message phase_actions_text(struct writer *w, size_t phase)
 				       w_node_names(w, &a->killed));
 		message_list_add(&all, a->failed ? MESSAGE(STEP_FAILED, text) : text);
 	}
-	if (n > NAMES_SHOWN)
-		return MESSAGE(STORY_MORE, message_list_join(&all, "; "),
-			       n - NAMES_SHOWN);
+	if (n > ACTIONS_NAMED)
+		message_list_add(&all, MESSAGE(STEP_MORE_ACTIONS, n - ACTIONS_NAMED));
 	return all.len ? message_list_join(&all, "; ") : MESSAGE_NONE;
 }
 

@@ -165,10 +165,22 @@ static struct message quote_caption(const struct writer *w,
 {
 	struct message name = message_code(p->plan->name);
 
-	if (w->is_verbose || !d->lines || d->has_gap)
+	if (w->is_verbose || !d->lines || d->has_gap ||
+	    program_add_course(w, p, s, name).id != name.id)
 		return program_add_course(w, p, s,
 					  MESSAGE(B_OUTPUT_OF, sentence_output(name, d)));
-	return program_add_course(w, p, s, name);
+	return name;
+}
+
+/* Silence says something only of a program that runs, and that prints at other times. */
+static bool program_is_worth_quoting(const struct writer *w,
+				     const struct program_finding *p, struct span s,
+				     const struct output_digest *d)
+{
+	if (program_is_service(p->plan) && !w->is_verbose)
+		return false;
+	return d->lines ||
+	       (p->output.len && program_state_at(p, s.to_ns - 1) == PROGRAM_RUNS);
 }
 
 void write_program_quotes(struct writer *w, struct span s, bool is_wanted)
@@ -179,7 +191,7 @@ void write_program_quotes(struct writer *w, struct span s, bool is_wanted)
 		struct output_digest d = program_output_within(&p->output, s);
 
 		if (c.first_trouble ||
-		    (is_wanted && (w->is_verbose || !program_is_service(p->plan)))) {
+		    (is_wanted && program_is_worth_quoting(w, p, s, &d))) {
 			w_paragraph(w, MESSAGE_FILL(c.first ? "{0}:" : "{0}.",
 						    quote_caption(w, p, s, &d)));
 			if (c.first)

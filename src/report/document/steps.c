@@ -4,9 +4,13 @@
 #include "report/document/sections.h"
 #include "report/picture/cluster_picture.h"
 #include "report/render/phase_title.h"
+#include "report/sections/story.h"
 
 /* A fault that is drawn while it lasts is drawn this long before its end, when no revert has begun. */
 #define BEFORE_REVERT_NS (500 * NS_PER_MS)
+
+/* Each picture costs a pass over the events. */
+enum { STEPS_DRAWN = 30 };
 
 static bool phase_continues_step(struct writer *w, size_t first, size_t phase)
 {
@@ -44,11 +48,17 @@ static struct span run_step_span(const struct writer *w, const struct run_step *
 			     has_next ? p[s->last + 1].begin_ns : p[s->last].end_ns};
 }
 
-/* The longest of its own faults that were over before its end; empty: it has none. */
-static struct span run_step_passing_fault(const struct writer *w,
-					  const struct run_step *s)
+static bool action_hits_kafka(const struct writer *w, const struct action_finding *a)
 {
-	struct span longest = {0};
+	return !a->nodes.len ||
+	       topology_by_id(&w->f->run->header.topology, a->nodes.id[0]);
+}
+
+/* The longest of its own faults of Kafka that were over before its end; NULL: it has none. */
+static const struct action_finding *run_step_passing_fault(const struct writer *w,
+							   const struct run_step *s)
+{
+	const struct action_finding *longest = NULL;
 
 	for (size_t i = 0; i < w->f->n_actions; i++) {
 		const struct action_finding *a = &w->f->actions[i];
@@ -58,8 +68,9 @@ static struct span run_step_passing_fault(const struct writer *w,
 		    a->in_effect.to_ns < w->f->phases[s->last].end_ns &&
 		    a->effective_ns != NEVER &&
 		    a->in_effect.to_ns - BEFORE_REVERT_NS > a->effective_ns &&
-		    span_ns(a->in_effect) > span_ns(longest))
-			longest = a->in_effect;
+		    action_hits_kafka(w, a) &&
+		    (!longest || span_ns(a->in_effect) > span_ns(longest->in_effect)))
+			longest = a;
 	}
 	return longest;
 }
@@ -67,14 +78,10 @@ static struct span run_step_passing_fault(const struct writer *w,
 /* The end of a step would not show a fault that is over by then. */
 static int64_t run_step_drawn_ns(const struct writer *w, const struct run_step *s)
 {
-	struct span fault = run_step_passing_fault(w, s);
-	bool has_next = s->last + 1 < w->plan->n_phases &&
-			w->f->phases[s->last + 1].begun;
+	const struct action_finding *fault = run_step_passing_fault(w, s);
 
-	if (span_ns(fault))
-		return fault.to_ns - BEFORE_REVERT_NS;
-	return cluster_picture_at_phase(w->f, has_next ? s->last + 1 : w->plan->n_phases)
-		.at_ns;
+	return fault ? fault->in_effect.to_ns - BEFORE_REVERT_NS
+		     : w->f->phases[s->last].end_ns;
 }
 
 struct run_step run_step_first(struct writer *w)
@@ -101,11 +108,13 @@ static struct message run_step_title(struct writer *w, const struct run_step *s)
 static void run_step_write_picture(struct writer *w, const struct run_step *s)
 {
 	struct picture_moment m = {run_step_drawn_ns(w, s), s->before_ns};
+	const struct action_finding *fault = run_step_passing_fault(w, s);
 
-	if (!cluster_picture_is_known(w->f))
+	if (!cluster_picture_is_known(w->f) || s->number > STEPS_DRAWN)
 		return;
-	if (span_ns(run_step_passing_fault(w, s)))
-		w_paragraph(w, MESSAGE_PLAIN(STEP_BEFORE_REVERT));
+	if (fault)
+		w_paragraph(w, MESSAGE(STEP_BEFORE_REVERT,
+				       sentence_action_done(w->f, fault)));
 	if (!figure_of_cluster(w, m, s->number))
 		w_paragraph(w,
 			    MESSAGE(STEP_NO_PICTURE, cluster_picture_summary(w->f, m)));

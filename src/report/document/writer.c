@@ -174,8 +174,8 @@ struct message w_clients_named(const struct writer *w, enum workload_kind kind,
 		[WORKLOAD_REQUEST] = {MSG_WHO_CLIENTS, MSG_B_OWN_CLIENTS},
 	};
 
-	return MESSAGE_OF(words[kind][w->plan->n_programs > 0], message_list_and(names),
-			  name_form(names->len));
+	return MESSAGE_OF(words[kind][w->plan->n_programs || w->f->health],
+			  message_list_and(names), name_form(names->len));
 }
 
 struct message w_clients(struct writer *w, const struct ids *workloads)

@@ -88,7 +88,7 @@ struct message w_client(const struct writer *w, size_t workload);
 struct message w_topic(const struct writer *w, size_t topic);
 /* Without details, the first mention of a client that only sends requests says what it does. */
 struct message w_client_introduced(struct writer *w, size_t workload);
-/* "The producers `a` and `b`", of their names. Beside the user's programs they are called kchaos'. */
+/* "The producers `a` and `b`", of their names. Beside the user's programs or cluster they are called kchaos'. */
 struct message w_clients_named(const struct writer *w, enum workload_kind kind,
 			       const struct message_list *names);
 /* The same of indices of workloads. */

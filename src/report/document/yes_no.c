@@ -77,6 +77,8 @@ static void answer_if_served(struct writer *w, const struct answer_query *q)
 	else
 		c.stopped += programs.stopped + programs.idle;
 	c.paused += programs.longest_pause_ns > 0;
+	c.unknown += question_subject_kinds(w, q) & KIND_BIT(SUBJECT_TOPIC) &&
+		     scripts_never_wrote(w);
 	word = word_of_count(c);
 	if (word == MSG_ANSWER_AFTER_PAUSE && programs.longest_pause_ns > c.longest_ns)
 		word = MSG_ANSWER_AFTER_TIME;

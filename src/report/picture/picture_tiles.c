@@ -207,14 +207,18 @@ void draw_duty(struct drawing *d, enum duty duty)
 struct message scene_summary(const struct picture_cast *c, const struct scene *s)
 {
 	struct message m = MESSAGE_NONE;
-	size_t up = 0, unknown = 0;
+	size_t up = 0, troubled = 0, unknown = 0;
 
 	for (size_t i = 0; i < c->n_nodes; i++) {
 		up += s->nodes[i].look == NODE_LOOKS_UP;
+		troubled += s->nodes[i].look == NODE_LOOKS_HIT ||
+			    s->nodes[i].look == NODE_LOOKS_SILENT;
 		unknown += s->nodes[i].look == NODE_LOOKS_UNKNOWN;
 	}
 	if (unknown < c->n_nodes)
-		m = MESSAGE(PICTURE_SAYS_NODES, picture_share(up, c->n_nodes));
+		m = MESSAGE(PICTURE_SAYS_NODES, picture_share(up + troubled, c->n_nodes));
+	if (troubled)
+		m = MESSAGE(PICTURE_SAYS_TROUBLED, m, troubled);
 	message_append(&m, "; ",
 		       MESSAGE(PICTURE_SAYS_CONTROLLER, tile_of_controller(c, s).value));
 	if (s->partitions)

@@ -82,6 +82,8 @@ check "a controller's port is no broker's" says 'to.py names localhost:29192,.*w
 sends_to kafka1:9092
 check "nor is the name of a service" says 'names kafka1:9092.*K251' validate homework --program "python3 to.py"
 sends_to localhost:29092
+echo "p = KafkaProducer(bootstrap_servers='localhost:7001'); p.send(name(), b'x')" >untold.py
+check "a script without a known topic is named" says 'no topic was found in the text of untold.py.*--create-topic' validate homework --program "python3 untold.py"
 check "a script that fits gets no warning" test -z "$("$KCHAOS" validate homework --compose fixed.yaml --program "python3 to.py" 2>&1 | grep K251)"
 sed -i 's/^workloads:$/&\n  mine: {program: python3 ..\/producer.py}/; s/answer: \[log\]/answer: [errors: mine]/' combined-3/homework.yaml
 check "a script on a topic of kchaos is pointed out" says "also writes to topic 'critical_data'" validate combined-3/homework.yaml

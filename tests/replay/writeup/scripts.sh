@@ -47,7 +47,7 @@ answer() { grep -A2 "^### $2" "$late/$1.md" | grep -qE -- "$3"; } # LANGUAGE QUE
 check "a script that resumed within the step did so after a pause" \
 	answer en 5c.1 '^\*\*Yes, after a pause.\*\* Writing to .critical_data. resumed after 46.33 s; Kafka was ready after 32.8'
 check "the details have its records" grep -q 'got 19 records, the first at +224.6' "$late/en.details"
-check "its stall has the reason of its own partition" answer en 5b.1 '^\*\*No\.\*\* Writing to .critical_data. stopped: a partition had no running leader'
+check "its stall has the reason of its own partition" answer en 5b.1 '^\*\*No\.\*\* Writing to .critical_data. stopped for 46.33 s: a partition had no running leader'
 check "its output is quoted as success, error, success" \
 	test "$(sed -n '/^## Step 5a/,/kchaos:end/p' "$late/en.md" | grep -oE '(Sent:|Error sending) [0-9]+' | tr '\n' ,)" = 'Sent: 235,Error sending 236,Sent: 236,'
 check "the details say that the counts include the wait for the kill" grep -q '^The counts include the 10\.[0-9]* s until the action took effect' "$late/en.details"

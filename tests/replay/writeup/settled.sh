@@ -30,3 +30,14 @@ check "a pause has one length" test "$(part Conclusions | grep -c '10\.91 s')" =
 write_up homework-scripts
 check "the conclusions have no lines of the terminal" lacks Conclusions '^- ([a-z]|Note:)|--capture'
 check "the verdict says what was not checked" has 'A Kafka cluster' 'not checked: .*the records in critical'
+
+write_up kafka-go-bugs
+check "a group whose reader has died did not go on" grep -q 'The group .worker. stalled until the end of the run' "$work/md"
+check "and not all is well in the end" has Conclusions '^- In the end, .*.app-2. had exited'
+
+write_up live-watch-topics-down
+check "the step of a maintenance has the outage that kchaos' clients did not see" \
+	grep -qE "^kchaos' clients .* In the whole cluster: 3 partitions of orders offline" "$work/md"
+
+write_up unknown-port
+check "kchaos' clients do not answer for a script that never wrote" has 5d.2 '^\*\*Not known\.\*\* No topic of your programs got a record'

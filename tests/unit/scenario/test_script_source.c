@@ -9,6 +9,7 @@ static const char *const naming_events[] = {
 	"topic := \"events\"",
 	"await p.send({ topic: 'events' })",
 	"producer.send(\n'events', value=x)",
+	"socket.send('ping')\nclient.send(\"events\", b'x')",
 	"c = KafkaConsumer(\"events\", group_id=\"g\")",
 	"c.subscribe(['events'])",
 	"t = os.environ.get(\"KAFKA_TOPIC\", \"events\")",

@@ -18,6 +18,11 @@ static const struct {
 	{"sent payment 5 status=failed", "sent payment status ", LINE_COMPLAINT},
 	{"12:00:01 sent {\"status\": \"failed\", \"why\": \"CardError\"}", "sent ",
 	 LINE_PLAIN},
+	{"{\"level\":\"ERROR\",\"message\":\"[Consumer] Crash: KafkaJSError\"}",
+	 "KafkaJSError", LINE_ERROR},
+	{"{\"level\":\"error\",\"msg\":\"closed the connection\"}",
+	 "closed the connection ", LINE_COMPLAINT},
+	{"{\"level\":\"info\",\"msg\":\"no CardError\"}", "", LINE_PLAIN},
 	{"    raise KafkaTimeoutError()", "raise KafkaTimeoutError ", LINE_DETAIL},
 };
 

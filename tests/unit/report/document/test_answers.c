@@ -77,8 +77,7 @@ TEST(an_outage_is_one_sentence_with_its_reason)
 	check_says(
 		LANG_RU,
 		"**Да, после перерыва.** Продюсер `checkout` не мог писать в часть партиций: сначала ");
-	check_says(LANG_RU,
-		   "; простой длился не дольше 3,80 с (от +20,30 с до +24,10 с).");
+	check_says(LANG_RU, "; простой длился до 3,80 с (от +20,30 с до +24,10 с).");
 }
 
 TEST(an_outage_without_an_end_is_no_yes)
