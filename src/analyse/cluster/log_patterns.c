@@ -211,7 +211,10 @@ static void log_pattern_count_line(struct findings *f, int phase,
 		*row = (struct log_pattern_row){
 			.phase = phase,
 			.node = line->node,
-			.words = {words, log_pattern_format(p->russian, name), MSG_COUNT},
+			.words = {.en = message_pool_keep(words),
+				  .ru = message_pool_keep(
+					  log_pattern_format(p->russian, name)),
+				  .id = MSG_COUNT},
 			.first_ns = line->at_ns,
 			.subject = p->subject,
 			.rank = (unsigned)(p - log_patterns),
