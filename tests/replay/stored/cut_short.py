@@ -19,6 +19,8 @@ SECOND = 10**9
 # Before that, an outage is too young to be one, beside the limit of its workload.
 NOTICED_AFTER = SECOND
 LARGEST_BYTES = 150_000
+# Their windows are those of single brokers, and one silent broker is no outage of the client.
+ASK_EACH_BROKER = ("metadata", "describe")
 
 # Nothing was verified, so none of this is known. Only a capture shows by itself that no record was sent twice.
 NO_DAMAGE = re.compile(r"\b(?<![.,])(?<!losses not observed, )0 (acknowledged )?(records? )?(lost|duplicated|reordered|torn|copied again)"
@@ -69,7 +71,8 @@ def wrong_verdicts(whole, short):
 
 def wrong_words(whole, at, reports):
     out = outages(whole, at)
-    patterns = [NO_DAMAGE, *([NO_OUTAGE_AT_ALL] if out else []),
+    is_any_out = any(w["name"] in out and w["plane"] not in ASK_EACH_BROKER for w in whole["workloads"])
+    patterns = [NO_DAMAGE, *([NO_OUTAGE_AT_ALL] if is_any_out else []),
                 *(re.compile(r"(?<![\w-])" + pattern.format(re.escape(name))) for name in out for pattern in NO_OUTAGE_OF)]
     for shape in SHAPES[1:]:
         text = words(reports[shape])
