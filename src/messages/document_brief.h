@@ -151,7 +151,7 @@
 	X(B_IN_CLUSTER, "In the whole cluster: {0}.", "Во всём кластере: {0}.") \
 	X(B_NEVER_WROTE, "No topic of your programs got a record in this run.", \
 	  "Топики ваших программ не получили за прогон ни одной записи.") \
-	X(B_MADE_BY, "kchaos {0}, {1} UTC.", "kchaos {0}, {1} UTC.")
+	X(B_MADE_BY, "kchaos {0}; +0 s is {1}.", "kchaos {0}; +0 с — это {1}.")
 /* clang-format on */
 
 #endif

@@ -142,7 +142,7 @@ static void appendix_write_environment(struct writer *w)
 void write_appendix(struct writer *w)
 {
 	const struct run_header *h = &w->f->run->header;
-	struct message zero = w->is_verbose ? sentence_clock_zero(w->f) : MESSAGE_NONE;
+	struct message zero = sentence_clock_zero(w->f);
 	char wall[40];
 
 	w_part_begin(w, "appendix");
@@ -150,14 +150,15 @@ void write_appendix(struct writer *w)
 	appendix_write_commands(w);
 	if (w->is_verbose)
 		appendix_write_environment(w);
-	if (zero.en)
-		(void)tree_add(w->tree, BLOCK_PARAGRAPH, "%s",
-			       message_in(&zero, w->lang));
 	(void)clock_format_wall(wall, sizeof(wall), h->wall_start_ns);
-	if (zero.en)
+	if (!zero.en) {
+		w_paragraph(w, MESSAGE(MADE_BY, h->kchaos,
+				       message_textf("%.10s %.8s", wall, wall + 11)));
+	} else if (w->is_verbose) {
+		w_paragraph(w, zero);
 		w_paragraph(w, MESSAGE(MADE_BY_ALONE, h->kchaos));
-	else
-		w_paragraph(w, WORDED(w, MSG_MADE_BY, h->kchaos,
-				      message_textf("%.10s %.8s", wall, wall + 11)));
+	} else {
+		w_paragraph(w, MESSAGE(B_MADE_BY, h->kchaos, clock_zero_text(w->f)));
+	}
 	tree_close(w->tree);
 }

@@ -48,7 +48,6 @@ static const struct {
 	{MSG_R_SOME_BROKERS, MSG_B_SOME_BROKERS},
 	{MSG_C_SCRIPT, MSG_B_SCRIPT},
 	{MSG_REPEAT_COMMANDS, MSG_B_NOTHING},
-	{MSG_MADE_BY, MSG_B_MADE_BY},
 };
 
 enum msg_id w_wording(const struct writer *w, enum msg_id full)

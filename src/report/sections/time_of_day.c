@@ -15,11 +15,16 @@ struct message sentence_time_of_day(const struct findings *f, int64_t at_ns)
 	return message_textf("%.8s UTC", UTC_TEXT(f, at_ns) + 11);
 }
 
-struct message sentence_clock_zero(const struct findings *f)
+struct message clock_zero_text(const struct findings *f)
 {
 	const char *wall = UTC_TEXT(f, f->begin_ns);
 
+	return message_textf("%.10s %.12s UTC", wall, wall + 11);
+}
+
+struct message sentence_clock_zero(const struct findings *f)
+{
 	if (!f->run->header.plan.n_phases || !f->phases[0].begun)
 		return MESSAGE_NONE;
-	return MESSAGE(CLOCK_ZERO, message_textf("%.10s %.12s UTC", wall, wall + 11));
+	return MESSAGE(CLOCK_ZERO, clock_zero_text(f));
 }

@@ -14,6 +14,7 @@ char *format_run_time(char *buf, size_t cap, const struct findings *f, int64_t a
 
 /* "04:10:00 UTC" */
 struct message sentence_time_of_day(const struct findings *f, int64_t at_ns);
+struct message clock_zero_text(const struct findings *f);
 /* What +0 s is; none: no phase began. */
 struct message sentence_clock_zero(const struct findings *f);
 

@@ -20,7 +20,7 @@ check "the time of day is that of the worker's own clock" \
 	prints '^2026-12-28T07:35:48\.4.*48\.435Z.*Stopped' logs runs/shop --utc --from 07:35:48 --to 07:35:49
 zero=$(sed -En '1s/.* is (.*)T(.*)Z.*/\1 \2/p' out)
 for format in text md html summary; do
-	check "the report as $format says what +0 is" prints "began at $zero UTC" report runs/shop --format "$format"
+	check "the report as $format says what +0 is" prints "(began at|\+0 s is) $zero UTC" report runs/shop --format "$format"
 done
 check "--all has every line" [ "$(count worker --all)" = "$(wc -l <runs/shop/logs/worker.log)" ]
 check "without it there are fewer" [ "$(count worker)" -lt "$(count worker --all)" ]

@@ -4,7 +4,11 @@
 # shellcheck source=tests/replay/lib/kept_lib.sh
 . "$(dirname "$0")/../lib/kept_lib.sh"
 
-report() { "$KCHAOS" report --format "$2" "$work/$1" | tr -s ' \n' ' '; }
+report() { # RUN FORMAT, where `details` is the long write-up
+	local format=(--format "$2")
+	[ "$2" != details ] || format=(--format md --verbose)
+	"$KCHAOS" report "${format[@]}" "$work/$1" | tr -s ' \n' ' '
+}
 says() { grep -qE -- "$3" <<<"$(report "$1" "$2")"; } # RUN FORMAT PATTERN
 lacks() { says "$1" "$2" . && ! says "$@"; }
 is_ordinary() { lacks "$1" json '"peculiarities"'; }
@@ -18,8 +22,10 @@ for format in short text summary html json md; do
 done
 check "the fix is exec" says minority-no-exec short 'Fix: start Kafka with `exec`'
 check "and no shorter session" lacks minority-no-exec json '"broker-session"'
-check "the write-up has the kill in its table, the first answer and the conclusions" says homework-no-exec md \
+check "the write-up has the kill in its table, the first answer and the conclusions" says homework-no-exec details \
 	'Docker had to kill.*### 5a\.1[^#]*SIGTERM did not reach.*# Conclusions.*To fix this, start Kafka with'
+check "the short one has it in the first answer, with its fix" says homework-no-exec md \
+	'### 5a\.1[^#]*SIGTERM did not reach.*To fix this, start Kafka with'
 check "no later answer repeats it" lacks homework-no-exec md '(SIGTERM did not reach.*){3}'
 check "a shutdown that hung without a controller got its signal" is_ordinary live-causes-shutdown-order
 check "a node that was killed in a storm is no evidence" is_ordinary chaos-storm
@@ -34,8 +40,9 @@ check "the prediction takes the controller's value" lacks wrong-role short 'did 
 check "a pass names the volume that kchaos added" says added-volume short 'PASS.*kchaos added a volume.*Fix: mount a named volume'
 check "so does the answer about the records" says added-volume md 'kchaos added a volume.*# Conclusions'
 
-check "look-ups that hang are named, with the line of the log" says silent-dns md \
+check "look-ups that hang are named, with the line of the log" says silent-dns details \
 	'name of a stopped node hung.*: Temporary failure in name resolution.*# Conclusions.*a name server that answers'
+check "the short write-up names them too" says silent-dns md 'name of a stopped node hung.*a name server that answers'
 check "many elections are counted" says silent-dns md 'The controller was elected [a-z]+ times'
 sed -i.old 's/Name or service not known/Temporary failure in name resolution/' "$work"/homework-no-exec/logs/*.log
 check "look-ups that fail at once do not hang" lacks homework-no-exec json slow-lookup
