@@ -180,7 +180,7 @@ build/page/uplot: src/report/html/package-lock.json src/report/html/uplot.sh
 	$(Q)src/report/html/uplot.sh build/page/npm; touch $@
 $(ASSETS): src/report/html/embed.sh src/report/html/page.css $(wildcard src/report/html/*.js) build/page/uplot
 	$(Q)src/report/html/embed.sh page_css=src/report/html/page.css page_js=src/report/html/page.js \
-	  inspector_js=src/report/html/inspector.js \
+	  inspector_js=src/report/html/inspector.js labels_js=src/report/html/labels.js player_js=src/report/html/player.js \
 	  uplot_js=$(UPLOT)/dist/uPlot.iife.min.js uplot_css=$(UPLOT)/dist/uPlot.min.css \
 	  uplot_licence=$(UPLOT)/LICENSE > $@
 

@@ -10,7 +10,6 @@
 	X(PAGE_RUNS, "Runs side by side", "Сравнение прогонов") \
 	X(PAGE_RUN, "run", "прогон") \
 	X(PAGE_SKIP, "Skip to the verdict", "К вердикту") \
-	X(PAGE_CONTENTS, "Contents", "Содержание") \
 	X(PAGE_THEME, "Light or dark", "Светлая или тёмная тема") \
 	X(PAGE_QUESTION, "Question", "Вопрос") \
 	X(PAGE_EXPECTATIONS, "Expectations", "Ожидания") \
@@ -31,11 +30,15 @@
 	X(PAGE_NONE, "none", "нет") \
 	X(PAGE_TIMELINE, "Timeline", "Временная шкала") \
 	X(PAGE_TIMELINE_HELP, \
-	  "All rows share one time axis, in seconds since the start of the first phase. Select any bar to see the logs, leaders and errors of its time.", \
-	  "У всех строк одна ось времени: секунды от начала первой фазы. Нажмите на любую полосу, чтобы увидеть логи, лидеров и ошибки за это время.") \
+	  "Times count from the start of the first phase.", \
+	  "Время отсчитывается от начала первой фазы.") \
 	X(PAGE_TIMELINE_KEYS, \
 	  "Click a bar or drag to inspect; Shift and drag pans. On the time axis: arrows move, + and - zoom, 0 resets, Enter inspects.", \
 	  "Нажмите на полосу или выделите участок, чтобы изучить его; для сдвига тяните с клавишей Shift. На оси времени: стрелки сдвигают, + и - меняют масштаб, 0 сбрасывает его, ввод открывает подробности.") \
+	X(PAGE_PICTURE, "The cluster at the selected time", "Кластер в выбранный момент") \
+	X(PAGE_PLAY, "Play", "Пуск") \
+	X(PAGE_PAUSE, "Pause", "Пауза") \
+	X(PAGE_FRAMES_LEFT_OUT, "The picture leaves out short states.", "Короткие состояния на схеме пропущены.") \
 	X(PAGE_ZOOM_IN, "Zoom in", "Приблизить") \
 	X(PAGE_ZOOM_OUT, "Zoom out", "Отдалить") \
 	X(PAGE_EARLIER, "Earlier", "Раньше") \
@@ -48,7 +51,7 @@
 	X(PAGE_NOTHING_FOUND, "nothing found", "ничего не найдено") \
 	X(PAGE_LANES_FOUND, "lanes", "на шкале") \
 	X(PAGE_ROWS_FOUND, "rows", "в таблицах") \
-	X(PAGE_TOPICS, "topics", "топики") \
+	X(PAGE_TOPICS, "topics of the scenario", "топики сценария") \
 	X(PAGE_WORKLOADS, "workloads", "нагрузки") \
 	X(PAGE_PARTITIONS, "partitions", "партиции") \
 	X(PAGE_CLOSE_PANEL, "Close", "Закрыть") \

@@ -118,12 +118,12 @@ void report_markdown(const struct findings *f, const struct verdicts *v,
 		     const struct run_tables *tables, struct strbuf *out)
 {
 	struct message verdict = sentence_verdict(v->overall);
-	struct tree tree = {0};
+	struct tree tree = {.styles_messages = true};
 	const struct report r = {f, v, LANG_EN, DETAIL_SUMMARY, &tree, false};
 
 	tree_add_heading(&tree, 2, f->run->header.plan.name, NULL);
 	(void)tree_add(&tree, BLOCK_PARAGRAPH, BOLD_TEXT("Verdict: %s.") " %s",
-		       verdict.en, v->sentence.en);
+		       verdict.en, message_styled(&v->sentence, LANG_EN));
 	section_findings(&r);
 	section_gaps(&r);
 	/* The details are folded, and a pass must not hide these. */

@@ -12,7 +12,8 @@ struct asset {
 	size_t len; /* 0: it was not there when this was built */
 };
 
-extern const struct asset asset_page_css, asset_page_js, asset_inspector_js;
+extern const struct asset asset_page_css, asset_page_js, asset_inspector_js,
+	asset_labels_js, asset_player_js;
 extern const struct asset asset_uplot_js, asset_uplot_css, asset_uplot_licence;
 
 #endif

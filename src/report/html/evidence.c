@@ -1,5 +1,6 @@
 #include "report/html/evidence.h"
 #include "report/sections/cluster_story.h"
+#include "report/sections/outage_story.h"
 #include "report/sections/workload_story.h"
 
 #include "base/format.h"
@@ -17,6 +18,36 @@ char *outage_group_anchor(char *buf, size_t cap, const struct page *p,
 	(void)snprintf(buf, cap, "r%zu-w%zu-%zu", p->number, x->windows[0]->workload,
 		       x->rank);
 	return buf;
+}
+
+static bool outage_group_has(const struct outage_group *x, struct span outage)
+{
+	for (size_t i = 0; i < x->len; i++) {
+		struct span s = outage_span(&x->windows[i]->outage);
+
+		if (s.from_ns == outage.from_ns && s.to_ns == outage.to_ns)
+			return true;
+	}
+	return false;
+}
+
+char *evidence_anchor_of(const struct page *p, struct span outage)
+{
+	char *anchor = NULL;
+
+	for (size_t i = 0; !anchor && i < p->plan->n_workloads; i++) {
+		struct outage_groups all;
+
+		if (!workload_is_scheduled(&p->f->workloads[i]))
+			continue;
+		all = outage_groups_of_workload(p->f, i);
+		for (size_t k = 0; !anchor && k < all.len; k++)
+			if (all.at[k].rank < OUTAGE_GROUPS_SHOWN &&
+			    outage_group_has(&all.at[k], outage))
+				anchor = xstrdup(OUTAGE_GROUP_ANCHOR(p, &all.at[k]));
+		outage_groups_release(&all);
+	}
+	return anchor;
 }
 
 /* "checkout (produce)". Caller frees. */
@@ -76,9 +107,10 @@ static void evidence_write_errors(const struct page *p, const struct window *w)
 						       w->errors[i].code);
 
 		html_write(p, i ? "<br>" : "");
-		html_write(p, "<code>%s</code> × %" PRIu64 " <small>%s</small>",
-			   kafka_error_name(w->errors[i].code), w->errors[i].count,
-			   page_message(p, &meaning));
+		html_write(p, "<code>%s</code> × %" PRIu64 " <small>",
+			   kafka_error_name(w->errors[i].code), w->errors[i].count);
+		html_write_message(p, &meaning);
+		html_write(p, "</small>");
 	}
 	if (w->other_errors)
 		html_write(p, "<br>+ %" PRIu64, w->other_errors);
@@ -116,7 +148,7 @@ static void evidence_write_observed(const struct page *p, const struct window *w
 	html_write(p, "<dt>%s</dt><dd>", W(p, SEEN));
 	for (size_t i = 0; i < w->why.n_evidence && i < EVIDENCE_SHOWN; i++) {
 		html_write(p, i ? "<br>" : "");
-		html_write(p, "%s", page_message(p, &w->why.evidence[i]));
+		html_write_message(p, &w->why.evidence[i]);
 	}
 	html_write(p, "</dd>\n");
 }
@@ -181,6 +213,7 @@ static void evidence_write_isr(const struct page *p, const struct window *w)
 static void outage_group_write(const struct page *p, const struct outage_group *x)
 {
 	const struct window *w = x->windows[0];
+	struct message why = sentence_outage_causes(p->f, x, w);
 	char *name = page_workload(p, w->workload);
 
 	html_write(
@@ -194,14 +227,16 @@ static void outage_group_write(const struct page *p, const struct outage_group *
 		reason_name_in(w->why.reason, p->t->lang), OUTAGE_GROUP_ANCHOR(p, x));
 	html_write_time(p, span_within(outage_span(&w->outage),
 				       (struct span){p->f->begin_ns, p->f->end_ns}));
-	html_write(p, "><dl>\n");
+	html_write(p, "><p class=\"reason\">");
+	html_write_message(p, &why);
+	html_write(p, "</p>\n<dl>\n");
 	free(name);
-	evidence_write_bounds(p, w);
+	evidence_write_cause(p, w);
 	evidence_write_affected(p, x);
 	evidence_write_errors(p, w);
-	evidence_write_cause(p, w);
 	evidence_write_reasons(p, w);
 	evidence_write_observed(p, w);
+	evidence_write_bounds(p, w);
 	html_write(p, "<dt>%s</dt><dd>", W(p, CLUSTER_THEN));
 	evidence_write_controllers(p, w);
 	evidence_write_isr(p, w);

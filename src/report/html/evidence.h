@@ -17,4 +17,7 @@ char *outage_group_anchor(char *buf, size_t cap, const struct page *p,
 			  const struct outage_group *x);
 #define OUTAGE_GROUP_ANCHOR(p, x) outage_group_anchor((char[80]){0}, 80, p, x)
 
+/* The id of the evidence that has the outage of exactly this time; NULL: none. Caller frees. */
+char *evidence_anchor_of(const struct page *p, struct span outage);
+
 #endif

@@ -23,6 +23,12 @@ const char *page_message(const struct page *p, const struct message *m)
 	return message_in(m, p->t->lang);
 }
 
+void html_write_message(const struct page *p, const struct message *m)
+{
+	if (m->en)
+		styled_to_html(message_styled(m, p->t->lang), p->out);
+}
+
 void element(const struct page *p, const char *tag, const char *class, const char *text)
 {
 	html_write(p, "<%s", tag);
@@ -39,6 +45,7 @@ void html_write_tree(const struct page *p, struct tree *tree)
 
 struct report page_report(const struct page *p, struct tree *tree)
 {
+	tree->styles_messages = true;
 	return (struct report){p->f, &p->r->v, p->t->lang, DETAIL_FULL, tree, false};
 }
 
@@ -61,19 +68,22 @@ void html_write_left_out(const struct page *p, size_t all, size_t shown)
 	html_write_tree(p, &tree);
 }
 
+/* The anchor lies within the fold, so a browser opens that for a link. */
 void section_begin(const struct page *p, const char *id, const char *title)
 {
-	/* Its name is the run's and its own: several runs have the same sections. */
 	html_write(
 		p,
-		"\n<section id=\"r%zu-%s\" aria-labelledby=\"r%zu-name r%zu-%s-h\">\n<h3 "
-		"id=\"r%zu-%s-h\">%s</h3>\n",
-		p->number, id, p->number, p->number, id, p->number, id, title);
+		"\n<details class=\"fold\"><summary><h3 id=\"r%zu-%s-h\">%s</h3></summary>\n",
+		p->number, id, title);
+	/* Its name is the run's and its own: several runs have the same sections. */
+	html_write(p,
+		   "<section id=\"r%zu-%s\" aria-labelledby=\"r%zu-name r%zu-%s-h\">\n",
+		   p->number, id, p->number, p->number, id);
 }
 
 void section_end(const struct page *p)
 {
-	html_write(p, "</section>\n");
+	html_write(p, "</section></details>\n");
 }
 
 /* ---- instants, lengths, names ---- */

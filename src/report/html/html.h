@@ -28,6 +28,9 @@ const char *page_message(const struct page *p, const struct message *m);
 /* Appends markup; its values are escaped, within an attribute's quotes, too (escape_vaddf() in report/render/escape.h). */
 void html_write(const struct page *p, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
+/* A sentence, whose code is shown as code. */
+void html_write_message(const struct page *p, const struct message *m);
+
 /* <tag class="class">text</tag>; class NULL: none. */
 void element(const struct page *p, const char *tag, const char *class, const char *text);
 struct report page_report(const struct page *p, struct tree *tree);
@@ -38,7 +41,7 @@ void html_write_tree(const struct page *p, struct tree *tree);
 /* "+ 12 more": only some of `all` are on the page. Nothing if all are. */
 void html_write_left_out(const struct page *p, size_t all, size_t shown);
 
-/* Begins a section of the run with its heading; ends it. `id` is made unique by the run's number. */
+/* A section of the run is folded behind its heading. `id` is made unique by the run's number. */
 void section_begin(const struct page *p, const char *id, const char *title);
 void section_end(const struct page *p);
 
@@ -65,13 +68,17 @@ const char *page_node(const struct page *p, int32_t id);
 
 /* ---- the sections of a run, in their order; each appends itself to p->out ---- */
 
-/* Verdict, expectations and next steps; below the timeline figures and story (summary_section.c). */
-void section_verdict(const struct page *p);
+/* Verdict, findings, picture and figures; below the timeline, story and expectations (summary_section.c). */
+/* Returns the result of player_write(). */
+int64_t section_verdict(const struct page *p);
 void section_summary(const struct page *p);
 const char *page_verdict_class(enum verdict v);
 
+/* The cluster at the most telling moment, and the other moments for player.js (player.c). Returns that moment, or NEVER. */
+int64_t player_write(const struct page *p);
+
 /* Lanes on one time axis (timeline.c), among them the workloads' (served_lanes.c) and each one's charts (charts.c). */
-void section_timeline(const struct page *p);
+void section_timeline(const struct page *p, int64_t pictured_ns);
 void served_lanes(const struct page *p);
 void chart_lanes(const struct page *p, size_t workload);
 /* What the script needs of them: {"id": ..., columns} in a JSON array's items, without names from outside. */

@@ -41,6 +41,7 @@ static void inspector_write_words(const struct page *p)
 		enum msg_id id;
 	} words[] = {
 		{"span", MSG_PAGE_SELECTED},
+		{"story", MSG_PAGE_HAPPENED},
 		{"fresh", MSG_PAGE_LINES_NEW},
 		{"usual", MSG_PAGE_LINES_USUAL},
 		{"omitted", MSG_PAGE_LINES_OMITTED},
@@ -99,7 +100,7 @@ void inspector_write_panel(const struct page *p)
 		"<div class=\"slot\" hidden role=\"region\" aria-label=\"%s\" tabindex=\"-1\">\n"
 		"<header><strong class=\"title\"></strong><span class=\"clock\"></span>"
 		"<a class=\"link\" href=\"#r%zu-timeline\">%s</a><button type=\"button\" class=\"shut\">%s</button></header>\n"
-		"<div class=\"detail\" tabindex=\"0\"></div>\n<div class=\"then\"><div class=\"tabs\">",
+		"<div class=\"detail\" tabindex=\"0\"></div><div class=\"scene\"></div>\n<div class=\"then\"><div class=\"tabs\">",
 		W(p, EVIDENCE), p->number, W(p, COPY_LINK), W(p, CLOSE_PANEL));
 	inspector_write_tab(p, "logs", W(p, TAB_LOGS));
 	inspector_write_tab(p, "leaders", W(p, TAB_LEADERS));

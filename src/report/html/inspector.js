@@ -1,5 +1,5 @@
 /*
- * inspector.js - the panel of a timeline: a history or an outage, and the logs, leaders and errors of the selected time.
+ * inspector.js - the panel of a timeline: a history or the reason of an outage, and the logs, leaders and errors of the selected time.
  * All that it shows follows from the address, so each view can be shared. Recorded text only ever becomes text nodes.
  */
 "use strict";
@@ -22,8 +22,9 @@
 	 * @typedef {{id: string, span: Span, bar: string, tab: string, q: string, source: string, order: string}} View
 	 * @typedef {{count: number, draw: () => Node[]}} Tab
 	 */
-	const ROWS_AT_ONCE = 100, AFTER_ACTION = 10000, SHORTEST = 1000;
-	const DEFAULTS = { bar: "", tab: "logs", q: "", source: "", order: "" };
+	const ROWS_AT_ONCE = 100, AFTER_ACTION = 10000, SHORTEST = 1000, STORY_LEAD = 2000;
+	/* Without a tab, an outage shows only its reason, and any other time its logs. */
+	const DEFAULTS = { bar: "", tab: "", q: "", source: "", order: "" };
 	const russian = document.documentElement.lang === "ru";
 
 	/* ---- elements and times ---- */
@@ -239,7 +240,7 @@
 
 	/** @type {(view: View) => string} */
 	function addressOf({ id, span, ...rest }) {
-		const set = Object.entries(rest).filter(([key, value]) => value && !(key === "tab" && value === DEFAULTS.tab));
+		const set = Object.entries(rest).filter(([, value]) => value);
 		return [`#${id}`, `t=${span[0] / 1000},${span[1] / 1000}`, ...set.length ? [new URLSearchParams(set)] : []].join("&");
 	}
 
@@ -301,24 +302,52 @@
 		return Array.from(copy.childNodes);
 	}
 
-	/** @type {(slot: HTMLElement, data: Data, view: View) => void} */
-	function drawTabs(slot, data, view) {
-		const [from, to] = view.span;
+	/** The lines of the story that begin in this time, or just before it. @type {(run: HTMLElement, data: Data, span: Span) => Node[]} */
+	function storyOf(run, data, [from, to]) {
+		const lines = all(run, "section > .story > li").filter((li) => {
+			const at = parseFloat((one(li, "b").textContent || "").replace(",", ".")) * 1000;
+			return at >= from - STORY_LEAD && at < to;
+		});
+		return lines.length ? [make("p", "what", data.words.story), make("ol", "story", ...lines.map((li) => li.cloneNode(true)))] : [];
+	}
+
+	/** The fixes of the findings that lead to this outage or time. @type {(run: HTMLElement, view: View) => Node[]} */
+	function fixesOf(run, view) {
+		const links = all(run, ".proof").filter((a) => a.getAttribute("href") === "#" + view.id &&
+			(!view.id.endsWith("-timeline") || String(spanOf(a.dataset.t)) === String(view.span)));
+		const items = new Set(links.flatMap((a) => all(around(a, "li") || run, around(a, "li") ? ".advice" : ".findings > ul > .advice")));
+		return [...items].map((li) => make("p", "advice", ...Array.from(li.childNodes).filter((n) => !around(n, ".proof")).map((n) => n.cloneNode(true))));
+	}
+
+	/** The widest bar of the outage that a finding leads to. @type {(bars: HTMLElement[], view: View) => HTMLElement | undefined} */
+	function barOfOutage(bars, view) {
+		/** @type {(bar: HTMLElement) => number} */
+		const shared = (bar) => Math.min(spanOfBar(bar)[1], view.span[1]) - Math.max(spanOfBar(bar)[0], view.span[0]);
+		const isOwn = (/** @type {HTMLElement} */ bar) => (view.id.endsWith("-timeline") ? bar.matches(".served .out")
+			: bar.getAttribute("href") === "#" + view.id);
+		return bars.filter((bar) => isOwn(bar) && shared(bar) > 0 && bar.offsetWidth).sort((a, b) => shared(b) - shared(a))[0];
+	}
+
+	/** @type {(slot: HTMLElement, data: Data, view: View, usualTab: string) => void} */
+	function drawTabs(slot, data, view, usualTab) {
+		const [from, to] = view.span, shown = view.tab || usualTab;
+		slot.classList.toggle("folded", !shown);
+		one(slot, ".pane").replaceChildren();
 		one(slot, ".clock").replaceChildren(range(from, to), " ", make("small", "", `${utc(data, from)} .. ${utc(data, to).slice(11)} UTC`));
 		one(slot, ".link").setAttribute("href", addressOf(view));
 		one(slot, ".order").setAttribute("aria-pressed", String(Boolean(view.order)));
-		all(slot, "select, .order").forEach((el) => { el.hidden = view.tab !== "logs"; });
+		all(slot, "select, .order").forEach((el) => { el.hidden = shown !== "logs"; });
 		for (const button of all(slot, "[data-tab]")) {
 			const name = button.dataset.tab || "", tab = TABS[name](data, view);
-			button.setAttribute("aria-pressed", String(name === view.tab));
+			button.setAttribute("aria-pressed", String(name === shown));
 			one(button, "small").textContent = String(tab.count);
-			if (name === view.tab)
+			if (name === shown)
 				one(slot, ".pane").replaceChildren(...tab.draw());
 		}
 		one(slot, ".pane").scrollTop = 0;
 	}
 
-	/** The panel lies over the lower part of the window, unless that is small. @type {(root: HTMLElement, slot: HTMLElement, bar?: HTMLElement) => void} */
+	/** The panel lies over the lower part of the window, unless that is low. @type {(root: HTMLElement, slot: HTMLElement, bar?: HTMLElement) => void} */
 	function bringIntoSight(root, slot, bar) {
 		if (getComputedStyle(slot).position !== "sticky") {
 			slot.scrollIntoView();
@@ -327,8 +356,9 @@
 		const free = innerHeight - slot.offsetHeight, box = root.getBoundingClientRect();
 		if (box.top > free / 2 || box.bottom < slot.offsetHeight + free / 2)
 			root.scrollIntoView();
-		if (bar)
-			scrollBy(0, Math.max(0, bar.getBoundingClientRect().bottom + 24 - free));
+		const row = around(bar || null, ".lane")?.getBoundingClientRect();
+		if (row)
+			scrollBy(0, Math.max(row.bottom + 24 - free, Math.min(0, row.top - one(root, ".axis").offsetHeight)));
 	}
 
 	/** @type {(run: HTMLElement) => void} */
@@ -343,6 +373,9 @@
 		let view;
 		/** @type {HTMLElement | null} */
 		let opener = null;
+		let usualTab = "logs";
+		/** @type {HTMLElement | undefined} */
+		let selected;
 
 		/** @type {(to: Partial<View>) => void} */
 		function change(to) {
@@ -350,7 +383,7 @@
 			view.span = [Math.max(view.span[0], -data.lead), Math.max(view.span[1], -data.lead)];
 			mark.style.cssText = `--a:${view.span[0] / 1000};--b:${view.span[1] / 1000}`;
 			link.textContent = linkText;
-			drawTabs(slot, data, view);
+			drawTabs(slot, data, view, usualTab);
 			history.replaceState(null, "", addressOf(view));
 		}
 
@@ -367,15 +400,25 @@
 			}
 			const source = around(document.getElementById(next.id), "details > [data-t]"), bar = bars[parseInt(next.bar)];
 			const summary = source?.previousElementSibling?.textContent;
-			bar?.setAttribute("aria-current", "true");
+			const fixes = source?.matches(".example > *") ? [] : fixesOf(run, next), detail = detailOf(source);
+			const isFinding = all(run, ".proof[data-t]").some((a) => String(spanOf(a.dataset.t)) === String(next.span));
+			selected = bar || (source || isFinding ? barOfOutage(bars, next) : undefined);
+			selected?.setAttribute("aria-current", "true");
+			if (source)
+				detail.splice(1, 0, ...fixes);
+			else if (isFinding || bar?.matches(".out"))
+				detail.push(...storyOf(run, data, next.span), ...fixes);
+			usualTab = source?.matches(".evidence > *") || (!source && detail.length && selected?.matches(".out")) ? "" : "logs";
 			one(slot, ".title").textContent = summary || (bar ? titleOfBar(bar) : data.words.span);
-			one(slot, ".detail").replaceChildren(...detailOf(source));
+			one(slot, ".detail").replaceChildren(...detail);
+			one(slot, ".detail").scrollTop = 0;
 			input.value = next.q;
 			sources.value = next.source;
 			change(next);
 			root.dispatchEvent(new CustomEvent("reveal", { detail: next.span.map((t) => t / 1000) }));
+			one(slot, ".scene").replaceChildren(...all(run, ".picture svg").map((svg) => svg.cloneNode(true)));
 			slot.focus({ preventScroll: true });
-			bringIntoSight(root, slot, bar);
+			bringIntoSight(root, slot, selected);
 		}
 
 		/** @type {(by: HTMLElement, next: View) => void} */
@@ -391,18 +434,24 @@
 			opener?.focus();
 		}
 
-		/* On the timeline, tab and filters stay as they are while the panel is open. */
+		/* On the timeline, tab and filters stay as they are while the panel is open. An outage begins with its reason again. */
 		const settings = () => (slot.hidden ? DEFAULTS : view);
 		/** @type {Record<string, (el: HTMLElement) => void>} */
 		const clicks = {
-			".bar": (el) => open(el, { ...settings(), id: el.getAttribute("href")?.slice(1) || home, span: spanOfBar(el), bar: String(bars.indexOf(el)) }),
+			".bar": (el) => open(el, { ...settings(), ...el.matches(".out") ? { tab: "" } : {},
+				id: el.getAttribute("href")?.slice(1) || home, span: spanOfBar(el), bar: String(bars.indexOf(el)) }),
 			".proof": (el) => {
 				const next = viewAt(run, `${el.getAttribute("href")}&t=${el.dataset.t || ""}`);
 				if (next)
 					open(el, next);
 			},
 			"button[data-t]": (el) => change({ span: spanOf(el.dataset.t) || view.span }),
-			"[data-tab]": (el) => change({ tab: el.dataset.tab }),
+			"[data-tab]": (el) => {
+				const wasFolded = slot.matches(".folded");
+				change({ tab: el.dataset.tab === view.tab ? "" : el.dataset.tab });
+				if (wasFolded)
+					bringIntoSight(root, slot, selected);
+			},
 			".order": () => change({ order: view.order ? "" : "time" }),
 			".wider": () => {
 				const [from, to] = view.span, by = Math.min(Math.max(SHORTEST, Math.round((to - from) / 2)), 1e7);
@@ -430,7 +479,7 @@
 		root.addEventListener("keydown", (ev) => {
 			if (ev.key === "Escape" && !slot.hidden && !(ev.target === input && input.value))
 				close();
-			if (ev.key === "/" && around(ev.target, ".slot") && ev.target !== input) {
+			if (ev.key === "/" && around(ev.target, ".slot") && ev.target !== input && !slot.matches(".folded")) {
 				ev.preventDefault();
 				input.focus();
 			}

@@ -3,6 +3,7 @@
 #include "report/html/assets.h"
 #include "report/html/inspector.h"
 #include "report/html/proofs.h"
+#include "report/picture/cluster_picture.h"
 
 static void page_write_asset(const struct page *p, const struct asset *a)
 {
@@ -20,6 +21,7 @@ static void page_write_head(const struct page *p, const char *title)
 		"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
 		"<meta name=\"color-scheme\" content=\"light dark\">\n<title>%s</title>\n<style>\n",
 		p->t->lang == LANG_RU ? "ru" : "en", title);
+	strbuf_addstr(p->out, cluster_picture_style());
 	page_write_asset(p, &asset_page_css);
 	page_write_asset(p, &asset_uplot_css);
 	html_write(
@@ -36,30 +38,6 @@ static void page_write_head(const struct page *p, const char *title)
 	 SECTION_BIT(SECTION_APPLICATION) | SECTION_BIT(SECTION_EXPECTATIONS) | \
 	 SECTION_BIT(SECTION_NEXT_STEPS))
 
-static void page_write_link(const struct page *p, const char *anchor, const char *title)
-{
-	html_write(p, "<a href=\"#r%zu-%s\">%s</a> ", p->number, anchor, title);
-}
-
-static void page_write_contents(const struct page *p, const struct tree *sections)
-{
-	html_write(p, "<nav class=\"contents\" aria-label=\"%s: %s\">", W(p, CONTENTS),
-		   p->plan->name);
-	page_write_link(p, "timeline", W(p, TIMELINE));
-	page_write_link(p, "expect", W(p, EXPECTATIONS));
-	page_write_link(p, "story", W(p, HAPPENED));
-	if (p->proofs->len)
-		page_write_link(p, "examples", W(p, EXAMPLES));
-	for (enum section_id id = 0; id < SECTION_COUNT; id++)
-		if (sections[id].len)
-			page_write_link(p, section_anchor(id),
-					section_title(id, p->t->lang));
-	page_write_link(p, "cluster", W(p, CLUSTER));
-	page_write_link(p, "setup", W(p, ENVIRONMENT));
-	page_write_link(p, "again", W(p, REPRODUCE));
-	html_write(p, "</nav>\n");
-}
-
 static void page_write_snapshots(const struct page *p)
 {
 	struct tree tree = {0};
@@ -73,27 +51,27 @@ static void page_write_snapshots(const struct page *p)
 
 static void page_write_run(const struct page *p, const struct strbuf *data)
 {
-	struct tree sections[SECTION_COUNT] = {0};
 	bool is_one = p->t->len == 1;
 
-	for (enum section_id id = 0; id < SECTION_COUNT; id++)
-		if (!(SECTIONS_ABOVE & SECTION_BIT(id)))
-			sections[id] = page_section(p, id, DETAIL_FULL);
 	html_write(
 		p,
 		"<article class=\"run\" id=\"r%zu\">\n<h2 id=\"r%zu-name\">%s%s%s %s</h2>\n",
 		p->number, p->number, is_one ? "" : p->plan->name, is_one ? "" : " · ",
 		W(p, RUN), p->r->dir ? loaded_run_name(p->r) : "?");
-	page_write_contents(p, sections);
-	section_verdict(p);
-	section_timeline(p);
+	section_timeline(p, section_verdict(p));
 	section_summary(p);
 	section_examples(p);
 	for (enum section_id id = 0; id < SECTION_COUNT; id++) {
-		if (!sections[id].len)
+		struct tree tree = {0};
+
+		if (!(SECTIONS_ABOVE & SECTION_BIT(id)))
+			tree = page_section(p, id, DETAIL_FULL);
+		if (!tree.len) {
+			tree_release(&tree);
 			continue;
+		}
 		section_begin(p, section_anchor(id), section_title(id, p->t->lang));
-		html_write_tree(p, &sections[id]);
+		html_write_tree(p, &tree);
 		if (id == SECTION_OUTAGES)
 			page_write_evidence(p);
 		section_end(p);
@@ -141,10 +119,11 @@ static void page_write_run_list(const struct report_request *t, struct strbuf *o
 		p = page_of(t, i, out);
 		html_write(
 			&p,
-			"<li><a href=\"#r%zu\">%s</a> <span class=\"badge %s\">%s</span> %s</li>\n",
+			"<li><a href=\"#r%zu\">%s</a> <span class=\"badge %s\">%s</span> ",
 			i + 1, p.plan->name, page_verdict_class(v),
-			page_phrase(&p, verdict_title(v)),
-			page_message(&p, &t->runs[i].v.sentence));
+			page_phrase(&p, verdict_title(v)));
+		html_write_message(&p, &t->runs[i].v.sentence);
+		html_write(&p, "</li>\n");
 	}
 	html_write(&p, "</ul></nav>\n");
 }
@@ -163,8 +142,8 @@ static void page_write_chart_data(const struct report_request *t, struct strbuf 
 
 static void page_write_footer(const struct page *p)
 {
-	html_write(p, "</main>\n<footer><h2>%s</h2>\n<p>kchaos %s.", W(p, ABOUT_PAGE),
-		   KCHAOS_VERSION);
+	html_write(p, "</main>\n<footer><details><summary>%s</summary>\n<p>kchaos %s.",
+		   W(p, ABOUT_PAGE), KCHAOS_VERSION);
 	if (asset_uplot_js.len) {
 		html_write(p, " uPlot:</p>\n<pre tabindex=\"0\">");
 		page_write_asset(p, &asset_uplot_licence);
@@ -172,7 +151,7 @@ static void page_write_footer(const struct page *p)
 	} else {
 		html_write(p, "</p>");
 	}
-	html_write(p, "\n</footer>\n");
+	html_write(p, "\n</details></footer>\n");
 }
 
 static void page_write_scripts(const struct page *p)
@@ -184,6 +163,8 @@ static void page_write_scripts(const struct page *p)
 	}
 	html_write(p, "<script>\n");
 	page_write_asset(p, &asset_page_js);
+	page_write_asset(p, &asset_labels_js);
+	page_write_asset(p, &asset_player_js);
 	page_write_asset(p, &asset_inspector_js);
 	html_write(p, "</script>\n</body>\n</html>\n");
 }

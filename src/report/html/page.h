@@ -1,5 +1,5 @@
 /*
- * page.h - a run as one HTML file to look at: verdict, timeline, proof, set-up. No network, no second file.
+ * page.h - a run as one HTML file to look at: verdict, picture and timeline, and the rest folded. No network, no second file.
  *
  * Everything is written as plain HTML here and can be read and printed without a script; the script
  * (page.js) adds zoom, values under the pointer and the evidence beside the timeline. Texts from outside are

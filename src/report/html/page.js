@@ -7,6 +7,7 @@
 	const all = (root, what) => Array.from(root.querySelectorAll(what));
 	const charts = new Map(JSON.parse(document.getElementById("data").textContent)
 		.filter((c) => c.id).map((c) => [c.id, c]));
+	const TICK_WIDTH = 64;
 	const russian = document.documentElement.lang === "ru";
 	/* A number with " s", " ms" or "/s", as the page's language writes it. */
 	const figure = (text) => (russian ? text.replace(".", ",").replace("ms", "мс").replace("s", "с") : text);
@@ -155,6 +156,7 @@
 		const input = root.querySelector(".search"), hits = root.querySelector(".hits");
 		const run = root.closest(".run") || document;
 		const groups = lanes.filter((lane) => lane.summary);
+		const unfolded = [];
 		let rows = null, was = null;
 
 		function show(words) {
@@ -181,10 +183,16 @@
 		function rowsWith(words) {
 			rows = rows || all(run, "table:not(.expect, .slot *) tbody tr").map((el) => ({ el, text: el.textContent.toLowerCase() }));
 			let n = 0;
+			unfolded.splice(0).forEach((fold) => { fold.open = false; });
 			for (const row of rows) {
 				const stays = words.every((w) => row.text.includes(w));
 				n += stays;
 				row.el.classList.toggle("off", !stays);
+				const fold = stays && words.length && row.el.closest(".fold:not([open])");
+				if (fold) {
+					fold.open = true;
+					unfolded.push(fold);
+				}
 			}
 			return n;
 		}
@@ -228,22 +236,25 @@
 		const sel = lanesBox.appendChild(document.createElement("div"));
 		const state = { from: 0, span: full, at: null };
 		const lanes = laneList(root);
+		/* For the other scripts. */
+		const tell = (what, detail) => root.dispatchEvent(new CustomEvent(what, { detail }));
 		let live = [];
 
 		cross.className = "cross";
 		sel.className = "sel";
 
-		// The last 4 % have no room for a label.
 		function ticks() {
-			const least = state.span / 10, ten = 10 ** Math.floor(Math.log10(least));
+			const width = Math.max(under.clientWidth, TICK_WIDTH);
+			const least = state.span / Math.min(10, width / TICK_WIDTH), ten = 10 ** Math.floor(Math.log10(least));
 			const step = [1, 2, 5, 10].map((m) => m * ten).find((s) => s >= least * 0.9999);
 			all(axis, ".tick").forEach((t) => t.remove());
-			for (let k = Math.ceil(state.from / step); k * step <= state.from + state.span * 0.96; k++) {
+			for (let k = Math.ceil(state.from / step); k * step <= state.from + state.span; k++) {
 				const tick = axis.appendChild(document.createElement("span"));
 				tick.className = "tick";
 				tick.style.setProperty("--a", k * step);
 				tick.textContent = figure(+(k * step).toPrecision(9) + " s");
 			}
+			all(axis, ".tick").filter((t) => t.offsetLeft + t.offsetWidth > width).forEach((t) => t.remove());
 		}
 
 		function view(from, span) {
@@ -255,6 +266,7 @@
 			live.forEach((lane) => lane.can().view(state.from, state.span));
 			axis.setAttribute("aria-valuemin", state.from.toFixed(3));
 			axis.setAttribute("aria-valuemax", (state.from + state.span).toFixed(3));
+			tell("view", [state.from, state.span]);
 			point(state.at);
 		}
 
@@ -263,6 +275,7 @@
 			const inside = t !== null && t >= state.from && t <= state.from + state.span;
 			const said = [];
 			state.at = t;
+			tell("point", inside ? t : null);
 			cross.style.display = inside ? "block" : "none";
 			if (inside)
 				cross.style.left = under.offsetLeft + (t - state.from) / state.span * under.clientWidth + "px";
@@ -280,7 +293,7 @@
 
 		const zoom = (by, around) => view(around - (around - state.from) * by, state.span * by);
 		/* For inspector.js, which answers with "reveal". */
-		const inspect = () => root.dispatchEvent(new CustomEvent("span", { detail: [state.from, state.from + state.span] }));
+		const inspect = () => tell("span", [state.from, state.from + state.span]);
 		const middle = () => (state.at !== null ? state.at : state.from + state.span / 2);
 		const does = {
 			in: () => zoom(0.5, middle()),
@@ -327,6 +340,8 @@
 			const was = drag;
 			drag = null;
 			sel.style.display = "none";
+			if (was && !was.moved)
+				tell("pin", within(was.t));
 			if (!was || !was.moved || was.pan)
 				return;
 			const a = within(was.t), b = within(timeAt(ev));
@@ -359,6 +374,7 @@
 				if (to < state.from || to > state.from + state.span)
 					view(to - state.span / 2, state.span);
 				point(to);
+				tell("pin", to);
 			};
 			const keys = {
 				ArrowLeft: () => move(middle() - step), ArrowRight: () => move(middle() + step),
@@ -405,6 +421,7 @@
 		searchIn(root, lanes, seen);
 		root.querySelector(".tools").hidden = false;
 		seen();
+		new ResizeObserver(() => requestAnimationFrame(() => view(state.from, state.span))).observe(axis);
 		return () => lanes.forEach((lane) => lane.isMade() && lane.can().redraw && lane.can().redraw());
 	}
 
@@ -427,12 +444,15 @@
 	/* A link to evidence from elsewhere opens it. */
 	const unfold = () => {
 		const to = location.hash && document.getElementById(location.hash.slice(1));
-		const folded = to && to.closest("details");
-		if (folded)
-			folded.open = true;
+		for (let fold = to && to.closest("details"); fold; fold = fold.parentElement.closest("details"))
+			fold.open = true;
 	};
 	addEventListener("hashchange", unfold);
 	unfold();
 	/* Paper cannot be unfolded. */
-	addEventListener("beforeprint", () => all(document, "[id$=-expect] > details, section > details").forEach((d) => { d.open = true; }));
+	addEventListener("beforeprint", () => {
+		const folded = all(document, ":is(.fold, section > details, footer > details):not([open])");
+		folded.forEach((d) => { d.open = true; });
+		addEventListener("afterprint", () => folded.forEach((d) => { d.open = false; }), { once: true });
+	});
 })();

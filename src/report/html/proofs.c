@@ -1,6 +1,7 @@
 #include "report/html/proofs.h"
 
 #include "base/mem.h"
+#include "report/html/evidence.h"
 #include "report/sections/finding_time.h"
 #include "report/sections/history_section.h"
 
@@ -67,7 +68,8 @@ void proofs_release(struct proofs *all)
 
 /* ---- links ---- */
 
-char *proof_anchor(const struct page *p, struct record_ref example)
+static const struct history *proof_history(const struct page *p,
+					   struct record_ref example)
 {
 	for (size_t i = 0; i < p->proofs->len; i++) {
 		const struct history *h = &p->proofs->histories[i];
@@ -75,9 +77,18 @@ char *proof_anchor(const struct page *p, struct record_ref example)
 		if (h->len && h->ref.kind == example.kind &&
 		    h->ref.workload == example.workload &&
 		    h->ref.number == example.number)
-			return xasprintf("r%zu-example-%zu", p->number, i + 1);
+			return h;
 	}
 	return NULL;
+}
+
+char *proof_anchor(const struct page *p, struct record_ref example)
+{
+	const struct history *h = proof_history(p, example);
+
+	return h ? xasprintf("r%zu-example-%zu", p->number,
+			     (size_t)(h - p->proofs->histories) + 1)
+		 : NULL;
 }
 
 void proof_write_link(const struct page *p, const struct sentence *finding)
@@ -89,8 +100,11 @@ void proof_write_link(const struct page *p, const struct sentence *finding)
 		html_write(p, " <a class=\"proof\" href=\"#%s\">%s</a>", anchor,
 			   W(p, OPEN_HISTORY));
 	} else if (span_ns(when) && when.to_ns > p->f->begin_ns && page_has_timeline(p)) {
+		anchor = evidence_anchor_of(p, when);
+		if (!anchor)
+			anchor = xasprintf("r%zu-timeline", p->number);
 		when.to_ns = when.to_ns == NOT_ENDED ? p->f->end_ns : when.to_ns;
-		html_write(p, " <a class=\"proof\" href=\"#r%zu-timeline\"", p->number);
+		html_write(p, " <a class=\"proof\" href=\"#%s\"", anchor);
 		html_write_time(p, when);
 		html_write(p, ">%s %s .. %s</a>", W(p, OPEN_TIME), WHEN(p, when.from_ns),
 			   WHEN(p, when.to_ns));
@@ -123,6 +137,20 @@ static struct span proof_time(const struct page *p, const struct history *h)
 								 PROOF_FAULT_MOST_NS));
 	}
 	return (struct span){s.from_ns - NS_PER_S / 2, s.to_ns + NS_PER_S};
+}
+
+struct span proofs_time(const struct page *p)
+{
+	const struct proofs *all = p->proofs;
+
+	for (size_t i = 0; i <= all->findings.len; i++) {
+		const struct sentence *s = i ? &all->findings.at[i - 1] : &all->verdict;
+		const struct history *h = proof_history(p, s->example);
+
+		if (h || span_ns(s->when))
+			return h ? proof_time(p, h) : s->when;
+	}
+	return (struct span){0};
 }
 
 static void proof_write_step(const struct page *p, const struct history_step *s)

@@ -27,6 +27,8 @@ void proofs_release(struct proofs *all);
 char *proof_anchor(const struct page *p, struct record_ref example);
 /* Nothing if the finding has neither a history nor a time. */
 void proof_write_link(const struct page *p, const struct sentence *finding);
+/* The time that the verdict, or else the first finding, is about; empty: none. */
+struct span proofs_time(const struct page *p);
 /* The section with the histories, folded. */
 void section_examples(const struct page *p);
 

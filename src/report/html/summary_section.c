@@ -1,4 +1,4 @@
-/* summary_section.c - above the timeline: verdict, findings and figures; below it: expectations and story. */
+/* summary_section.c - above the timeline: verdict, findings, picture and figures; below it: story and expectations. */
 #include "report/html/proofs.h"
 
 const char *page_verdict_class(enum verdict v)
@@ -37,9 +37,9 @@ static void summary_write_banner(const struct page *p)
 	html_write(
 		p,
 		"<div class=\"banner %s\"><p class=\"verdict\"><span aria-hidden=\"true\">%s</span> %s</p>\n"
-		"<div><p class=\"sentence\">%s",
-		page_verdict_class(v), verdict_mark(v), page_phrase(p, verdict_title(v)),
-		page_message(p, &p->r->v.sentence));
+		"<div><p class=\"sentence\">",
+		page_verdict_class(v), verdict_mark(v), page_phrase(p, verdict_title(v)));
+	html_write_message(p, &p->r->v.sentence);
 	proof_write_link(p, &p->proofs->verdict);
 	html_write(p, "</p>\n");
 	summary_write(p, section_caveats);
@@ -49,8 +49,10 @@ static void summary_write_banner(const struct page *p)
 /* The item stays open. */
 static void summary_begin_finding(const struct page *p, const struct sentence *s)
 {
-	html_write(p, s->flags & SENTENCE_BAD ? "<li class=\"warn\">%s" : "<li>%s",
-		   page_message(p, &s->text));
+	html_write(p, s->flags & SENTENCE_BAD      ? "<li class=\"warn\">"
+		      : s->flags & SENTENCE_DETAIL ? "<li class=\"advice\">"
+						   : "<li>");
+	html_write_message(p, &s->text);
 	proof_write_link(p, s);
 }
 
@@ -75,21 +77,37 @@ static void summary_write_findings(const struct page *p)
 	html_write(p, all->len ? "</ul>\n" : "");
 }
 
-void section_verdict(const struct page *p)
+int64_t section_verdict(const struct page *p)
 {
+	int64_t pictured_ns;
+
 	summary_write_banner(p);
 	html_write(p, "<div class=\"findings\">\n");
 	summary_write_findings(p);
 	html_write(p, "</div>\n");
 	summary_write(p, section_gaps);
+	html_write(p, "<div class=\"stage\">\n");
+	pictured_ns = player_write(p);
 	summary_write(p, section_key_figures);
+	html_write(p, "</div>\n");
+	return pictured_ns;
+}
+
+/* The section is a fold already, so it has no folds within it. */
+static void summary_write_expectations(const struct page *p)
+{
+	struct tree tree = page_section(p, SECTION_EXPECTATIONS, DETAIL_FULL);
+
+	for (size_t i = 0; i < tree.len; i++)
+		if (tree.at[i].kind == BLOCK_FOLD)
+			tree.at[i].kind = BLOCK_PARAGRAPH;
+	section_begin(p, "expect", W(p, EXPECTATIONS));
+	html_write_tree(p, &tree);
+	section_end(p);
 }
 
 void section_summary(const struct page *p)
 {
-	section_begin(p, "expect", W(p, EXPECTATIONS));
-	summary_write(p, section_expectations);
-	section_end(p);
 	section_begin(p, "story", W(p, HAPPENED));
 	if (*plan_about_in(p->plan, p->t->lang))
 		element(p, "p", "about", plan_about_in(p->plan, p->t->lang));
@@ -102,4 +120,5 @@ void section_summary(const struct page *p)
 	summary_write_titled(p, SECTION_REPLACED);
 	summary_write_titled(p, SECTION_CLUSTER);
 	section_end(p);
+	summary_write_expectations(p);
 }

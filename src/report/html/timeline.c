@@ -92,8 +92,13 @@ static int64_t flags_end_ns(const struct page *p, const struct lane *l)
 static void flags_add(const struct page *p, struct lane lanes[ACTION_LANES],
 		      const struct row_bar *b)
 {
+	struct strbuf text = STRBUF_INIT;
 	struct lane *l = lanes;
 
+	/* A bar has neither styles nor their markup. */
+	for (struct styled_reader r = {.rest = message_styled(&b->text, p->t->lang)};
+	     styled_read(&r);)
+		strbuf_addstr(&text, r.text);
 	for (size_t i = 1; i < ACTION_LANES && flags_end_ns(p, l) > b->from_ns; i++)
 		if (flags_end_ns(p, &lanes[i]) < flags_end_ns(p, l))
 			l = &lanes[i];
@@ -101,7 +106,8 @@ static void flags_add(const struct page *p, struct lane lanes[ACTION_LANES],
 		l->bars[l->len - 1].to_ns = b->from_ns;
 	(void)lane_add(p, l, b->from_ns, p->f->end_ns, b->rank,
 		       b->look == LOOK_DOWN ? "flag failed" : "flag", "▼ %s",
-		       page_message(p, &b->text));
+		       strbuf_text(&text));
+	strbuf_release(&text);
 }
 
 static void timeline_write_actions(const struct page *p)
@@ -251,14 +257,18 @@ static void timeline_write_legend(const struct page *p)
 	html_write(p, "</p>\n");
 }
 
-void section_timeline(const struct page *p)
+void section_timeline(const struct page *p, int64_t pictured_ns)
 {
 	double span = page_seconds(p, p->f->end_ns);
 
-	section_begin(p, "timeline", W(p, TIMELINE));
+	html_write(
+		p,
+		"\n<section id=\"r%zu-timeline\" aria-labelledby=\"r%zu-name r%zu-timeline-h\">\n"
+		"<h3 class=\"unseen\" id=\"r%zu-timeline-h\">%s</h3>\n",
+		p->number, p->number, p->number, p->number, W(p, TIMELINE));
 	if (!page_has_timeline(p)) {
-		element(p, "p", "warn", W(p, DID_NOT_BEGIN));
-		section_end(p);
+		html_write(p, "<p class=\"warn\">%s: %s</p></section>\n", W(p, TIMELINE),
+			   W(p, DID_NOT_BEGIN));
 		return;
 	}
 	html_write(
@@ -278,6 +288,10 @@ void section_timeline(const struct page *p)
 	timeline_write_topics(p);
 	timeline_write_yours(p);
 	served_lanes(p);
+	if (pictured_ns != NEVER)
+		html_write(p,
+			   "<div class=\"playhead\"><i style=\"--a:%.3f\"></i></div>\n",
+			   page_seconds(p, pictured_ns));
 	html_write(p, "</div>\n");
 	timeline_write_legend(p);
 	inspector_write_panel(p);
@@ -287,5 +301,5 @@ void section_timeline(const struct page *p)
 		p,
 		"<noscript><p class=\"what\">%s <code>kchaos logs</code></p></noscript>\n",
 		W(p, NO_SCRIPT));
-	section_end(p);
+	html_write(p, "</section>\n");
 }

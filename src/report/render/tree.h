@@ -57,6 +57,8 @@ struct tree {
 	size_t len;
 	/* Of the next block. */
 	unsigned depth;
+	/* The markup of messages becomes styles. On a terminal, code keeps its backticks instead. */
+	bool styles_messages;
 };
 
 /* The result is valid until the next block is added. */

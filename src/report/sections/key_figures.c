@@ -11,9 +11,12 @@ enum { FAILURES_SHOWN = 2 };
 static void key_figure_add(const struct report *r, struct message what,
 			   struct message value, struct message note, enum style mood)
 {
-	struct block *b = tree_add_entry(r->tree, message_in(&what, r->lang),
-					 ENTRY_COLUMN, message_in(&value, r->lang));
+	char *label = tree_text_of(r->tree, &what, r->lang),
+	     *text = tree_text_of(r->tree, &value, r->lang);
+	struct block *b = tree_add_entry(r->tree, label, ENTRY_COLUMN, text);
 
+	free(label);
+	free(text);
 	b->kind = BLOCK_KEY_FIGURE;
 	b->mood = mood;
 	tree_open(r->tree);

@@ -41,7 +41,7 @@ static void story_line_add(const struct report *r, const struct story_line *line
 {
 	bool is_screen = r->detail == DETAIL_SCREEN;
 	struct message when = message_at(line->at_ns - r->f->begin_ns);
-	char *what = styled_of_plain(message_in(&line->what, r->lang));
+	char *what = tree_text_of(r->tree, &line->what, r->lang);
 
 	(void)tree_add_entry(r->tree,
 			     is_screen ? CLOCK_TEXT(line->at_ns, r->f->begin_ns)
@@ -118,7 +118,7 @@ void section_caveats(const struct report *r)
 				SECTION_BIT(SECTION_APPLICATION) |
 				SECTION_BIT(SECTION_EXPECTATIONS) |
 				SECTION_BIT(SECTION_NEXT_STEPS);
-	struct tree lines = {0};
+	struct tree lines = {.styles_messages = r->tree->styles_messages};
 	const struct report screen = {r->f, r->v, r->lang, DETAIL_SCREEN, &lines, false};
 
 	for (struct subject s = {0}; subject_next_of(r->f, SOURCE_LEDGER, &s);)

@@ -12,11 +12,17 @@
 #include "report/sections/watch_story.h"
 #include "report/sections/whole_cluster.h"
 
+char *tree_text_of(const struct tree *t, const struct message *m, enum lang lang)
+{
+	return t->styles_messages ? xstrdup(message_styled(m, lang))
+				  : styled_of_plain(message_in(m, lang));
+}
+
 void tree_add_sentences(struct tree *t, struct sentences all, enum lang lang,
 			enum style bad)
 {
 	for (size_t i = 0; i < all.len; i++) {
-		char *text = styled_of_plain(message_in(&all.at[i].text, lang));
+		char *text = tree_text_of(t, &all.at[i].text, lang);
 		bool follows_item = t->len && block_is_item(&t->at[t->len - 1]) &&
 				    t->at[t->len - 1].depth >= t->depth;
 		struct block *b = tree_add(t, BLOCK_SENTENCE, "%s", text);
@@ -35,12 +41,12 @@ void report_add(const struct report *r, struct sentences all, enum style bad)
 
 void report_add_phrase(const struct report *r, enum msg_id id)
 {
-	(void)tree_add(r->tree, BLOCK_PARAGRAPH, "%s", phrase_template(id, r->lang));
+	report_add_paragraph(r, message_make(id, NULL), STYLE_NONE);
 }
 
 void report_add_paragraph(const struct report *r, struct message m, enum style mood)
 {
-	char *text = m.en ? styled_of_plain(message_in(&m, r->lang)) : NULL;
+	char *text = m.en ? tree_text_of(r->tree, &m, r->lang) : NULL;
 
 	if (text)
 		tree_add(r->tree, BLOCK_PARAGRAPH, "%s", text)->mood = mood;
@@ -56,7 +62,7 @@ void report_add_titles(const struct report *r, struct table *t, const enum msg_i
 
 void report_add_cell(const struct report *r, struct table *t, struct message m)
 {
-	*GROW(t->cells, t->len) = styled_of_plain(message_in(&m, r->lang));
+	*GROW(t->cells, t->len) = tree_text_of(r->tree, &m, r->lang);
 }
 
 void report_add_table(const struct report *r, struct table *t, const char *name,

@@ -111,6 +111,8 @@ section_fn section_phases, section_actions, section_outages, section_availabilit
 	section_expectations, section_changes, section_asked, section_accept,
 	section_topic_growth;
 
+/* The text of a message for a block of this tree. Caller frees. */
+char *tree_text_of(const struct tree *t, const struct message *m, enum lang lang);
 /* Takes them. See tree_add_sentences(). */
 void report_add(const struct report *r, struct sentences all, enum style bad);
 void report_add_phrase(const struct report *r, enum msg_id id);

@@ -3,12 +3,14 @@
  *
  * Prints TAP. BROWSER_MODULES: the folder that has node_modules; CHROMIUM: the browser. What a page is made of,
  * and roughly how it looks in light, dark and on paper, is held against kept/NAME.json; KCHAOS_ACCEPT=1 writes it.
+ * labels:NAME=FILE.html only measures its texts.
  * operated:NAME=FILE.html leaves that out, and the checks of accessibility. proof:NAME=FILE.html runs PROOFS[NAME].
  */
 import { readFileSync, writeFileSync, existsSync, mkdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { faultsOfLabels } from "./labels.mjs";
 
 const need = createRequire(join(resolve(process.env.BROWSER_MODULES), "from.js"));
 const { chromium } = need("playwright-core");
@@ -87,17 +89,23 @@ async function firstScreen(page, good, hasLanes) {
 	const top = async (what) => (await page.locator(what).first().boundingBox()).y;
 	if (await page.locator(".findings li").count())
 		good(await top(".findings li") < Math.min(850, await top("#r1-timeline")), "no finding is on the first screen");
-	good(await top("#r1-timeline") < await top("#r1-expect"), "the expectations are above the timeline");
-	if (await page.locator(".banner.fail").count())
-		good(await page.locator("#r1-expect tr.fail:visible").count() > 0, "failed expectations are folded");
+	good(await top("#r1-timeline") < await top("#r1-expect-h"), "the expectations are above the timeline");
+	good(await page.locator("section:visible").count() === 1, "more than the timeline is unfolded");
+	good(await page.locator("a:not(.skip)").evaluateAll((all, y) => all.every((a) => !a.checkVisibility() || a.getBoundingClientRect().y >= y),
+		await top(".banner")), "there are links above the verdict");
+	if (await page.locator(".picture").count())
+		good(await top(".banner") < await top(".picture") && await top(".picture") < await top("#r1-timeline"), "the picture is out of order");
+	const words = await page.evaluate(() => document.body.innerText.split(/\s+/).filter((w) => /\p{L}/u.test(w)).length);
+	good(words < 800, words + " words are unfolded");
+	good(!(await page.locator(".banner, .findings").allTextContents()).join().includes("`"), "code has backticks");
 	const signs = await page.locator("#r1 .legend i").evaluateAll((all) => all.map((i) => i.className));
 	good(new Set(signs).size === signs.length, "the legend has a sign twice: " + signs);
 	good(await page.locator(".flag", { hasText: /^▼ wait/ }).count() === 0, "a wait is shown as a fault");
-	const fold = page.locator("details:has(tr.pass) > summary").first();
-	if (await fold.count() === 0)
-		return;
+	const fold = page.locator("#r1-expect-h");
 	await fold.click();
-	good(await page.locator("tr.pass").first().isVisible(), "expectations that hold cannot be opened");
+	good(await page.locator("#r1-expect tr:visible").count() === await page.locator("#r1-expect tr").count(), "one click does not open all expectations");
+	if (await page.locator(".banner.fail").count())
+		good(await page.locator("#r1-expect tbody tr").first().getAttribute("class") === "fail", "failed expectations are not first");
 	await fold.click();
 }
 
@@ -167,6 +175,18 @@ async function widestOutage(page) {
 	return page.locator(".served a.bar").nth(Math.max(0, widths.indexOf(Math.max(...widths))));
 }
 
+/* The panel begins with the reason, has no logs yet, and leaves the selected row in sight. */
+async function reasonFirst(page, good) {
+	await inSight(page, good, ".detail > :first-child");
+	good(await page.locator(".slot .reason, .slot .story").count() === 1, "the panel has no reason");
+	good(await page.locator(".slot .line").count() === 0, "the logs are not folded");
+	good(await page.evaluate(() => {
+		const row = document.querySelector(".bar[aria-current]").closest(".lane").getBoundingClientRect();
+		return row.top >= document.querySelector(".axis").getBoundingClientRect().bottom - 1 &&
+			row.bottom <= document.querySelector(".slot").getBoundingClientRect().top;
+	}), "the selected row is covered");
+}
+
 async function evidence(page, good) {
 	const bar = await widestOutage(page), slot = page.locator(".slot").first();
 	if (await bar.count() === 0) {
@@ -180,6 +200,7 @@ async function evidence(page, good) {
 	const [shown, kept] = await page.evaluate((i) => [document.querySelector(".slot dl").textContent,
 		document.getElementById(i).querySelector("dl").textContent], id);
 	good(shown === kept && shown.length > 50, "not the evidence of that window");
+	await reasonFirst(page, good);
 	await page.keyboard.press("Escape");
 	good(!await slot.isVisible(), "Escape does not close it");
 	good(await bar.evaluate((b) => document.activeElement === b), "the focus does not return");
@@ -200,7 +221,12 @@ async function themes(page, good) {
 
 async function withoutScript(browser, file, good) {
 	const page = await open(browser, file, { javaScriptEnabled: false });
-	good(await page.locator("section:not(#r1-expect) table").first().isVisible(), "no table");
+	good(await page.locator(".picture svg").count() === await page.locator(".picture svg:visible").count(), "the picture is hidden");
+	good(!await page.locator(".player").isVisible(), "the player is shown");
+	await page.locator("#r1-course-h").click();
+	good(await page.locator("#r1-course table").first().isVisible(), "no table");
+	await page.goto(pathToFileURL(file).href + "#r1-again");
+	good(await page.locator("#r1-again").isVisible(), "a link does not open its section");
 	good(await page.locator(".lane").first().isVisible(), "no lanes");
 	good(!await page.locator(".tools").first().isVisible(), "buttons that do nothing are shown");
 	if (await page.locator("a.bar").count()) {
@@ -208,7 +234,23 @@ async function withoutScript(browser, file, good) {
 		await page.goto(pathToFileURL(file).href + id);
 		good(await page.locator(id).isVisible(), "a window's link does not lead to its evidence");
 	}
+	await page.emulateMedia({ media: "print" });
+	good(await page.locator("#r1-setup").isVisible(), "a section stays folded on paper");
 	await page.context().close();
+}
+
+/* Wide, then narrow with everything unfolded. */
+async function labels(page, good) {
+	for (const width of [1280, 360]) {
+		await page.setViewportSize({ width, height: 900 });
+		await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(done)))));
+		for (const fault of await page.evaluate(faultsOfLabels))
+			good(false, `${width} px: ${fault}`);
+	}
+	await page.evaluate(() => document.querySelectorAll(".fold").forEach((d) => { d.open = true; }));
+	good(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "unfolded, the page scrolls sideways");
+	await page.evaluate(() => document.querySelectorAll(".fold").forEach((d) => { d.open = false; }));
+	await page.setViewportSize({ width: 1280, height: 900 });
 }
 
 /* ---- for whom it is ---- */
@@ -376,6 +418,7 @@ async function search(page, good) {
 async function large(browser, name, file) {
 	await check(name + ": loads and searches in time", (good) => measure(browser, file, good));
 	const page = await open(browser, file);
+	await check(name + ": no label is cut off or overlaps another", (good) => labels(page, good));
 	await check(name + ": lanes alike are told together, and open", (good) => groups(page, good));
 	await check(name + ": a search finds nodes, workloads, partitions", (good) => search(page, good));
 	await check(name + ": pointing shows values in every lane", (good) => hover(page, good));
@@ -400,7 +443,70 @@ async function inSight(page, good, where, hasText) {
 	}), `not in sight in ${where}: ${hasText}`);
 }
 
+const pictured = (page, run = "#r1") => page.locator(run + " .picture [data-node]").evaluateAll((all) => all.map((n) => n.dataset.state).join());
+const playhead = (page, run = "#r1") => page.locator(run + " .playhead i").evaluate((i) => +i.style.getPropertyValue("--a"));
+
 const PROOFS = {
+	"minority-kill": {
+		async "the picture begins with the worst state, and follows pointer, click and outage"(page, good) {
+			good(await pictured(page) === "killed,up,up", "at first: " + await pictured(page));
+			const box = await track(page);
+			await page.mouse.move(box.x + box.width * 0.1, box.y + 60);
+			await page.waitForSelector('.picture [data-node="1"][data-state="up"]');
+			await page.mouse.move(box.x, box.y - 30);
+			await page.waitForSelector('.picture [data-node="1"][data-state="killed"]');
+			await page.locator(".axis .track").click({ position: { x: box.width * 0.1, y: 5 } });
+			await page.mouse.move(0, 0);
+			good(await pictured(page) === "up,up,up" && near(await playhead(page), 3.8, 0.2), "a click does not hold its time");
+			await (await widestOutage(page)).press("Enter");
+			good(await pictured(page) === "killed,up,up", "it does not follow an outage");
+			await inSight(page, good, ".scene", "killed");
+		},
+		async "keys move the picture, and play the run"(page, good) {
+			await page.press(".axis .track", "Home");
+			await page.focus(".player input");
+			good(await pictured(page) === "up,up,up", "it does not follow the time axis");
+			for (let i = 0; i < 9 && await pictured(page) === "up,up,up"; i++)
+				await page.keyboard.press("ArrowRight");
+			const killed = await playhead(page);
+			good(near(killed, 8, 0.3), "the arrows do not lead from change to change: " + killed);
+			await page.press(".player button", "Enter");
+			await page.waitForFunction((t) => +document.querySelector(".player input").value > t + 0.1, killed);
+			await page.keyboard.press("Space");
+			good(await page.textContent(".player button") === "Play" && await playhead(page) < 20, "it does not pause");
+		},
+		async "with reduced motion it plays in steps"(page, good) {
+			await page.emulateMedia({ reducedMotion: "reduce" });
+			await page.click(".player button");
+			await page.waitForFunction(() => +document.querySelector(".player input").value > 0);
+			const times = JSON.parse(await page.textContent(".picture script")).map((frame) => frame[0]);
+			good(times.includes(await playhead(page)), "it glides: " + await playhead(page));
+		},
+		async "the picture is dark on a dark page, and keeps its size on a narrow one"(page, good) {
+			await page.emulateMedia({ colorScheme: "dark" });
+			good(impression(await page.locator(".drawing").screenshot()).dark > 0.6, "it stays light");
+			await page.setViewportSize({ width: 360, height: 740 });
+			good((await page.locator(".picture svg").boundingBox()).width >= 600, "it is too small to read");
+			await (await widestOutage(page)).click();
+			await reasonFirst(page, good);
+		},
+	},
+	"minority-no-exec": {
+		async "a failed outage opens its reason and its fix, and the logs on request"(page, good) {
+			await page.locator('.proof[href^="#r1-w"]').first().click();
+			await reasonFirst(page, good);
+			await inSight(page, good, ".advice", "Fix:");
+			await page.click('[data-tab="logs"]');
+			await inSight(page, good, ".line");
+			await inSight(page, good, ".reason");
+		},
+	},
+	"live-watch-topics-down": {
+		async "the tile and the picture show the failure"(page, good) {
+			good(/^longest outage7\.00 s/.test(await page.textContent(".figures .decided")), await page.textContent(".figures"));
+			good(await page.locator('.picture [data-tile="online"] .kp-bad').count() === 1, "no partition is offline in the picture");
+		},
+	},
 	"spring-bugs": {
 		async "the verdict leads to the refused send"(page, good) {
 			await page.click(".banner .proof");
@@ -486,6 +592,11 @@ const PROOFS = {
 				good((await page.textContent("#r2 .pane")).includes(`planted ~${n}  </script><!-- <b id="planted">&amp;\\ я `), "line " + n + " is changed");
 			good(await page.locator("#planted, #r1 .slot:visible").count() === 0, "it became markup, or the first run shows it");
 		},
+		async "each run has its own picture"(page, good) {
+			const first = await playhead(page);
+			await page.press("#r2 .player input", "Home");
+			good(await playhead(page, "#r2") === 0 && await playhead(page) === first, "the slider moves the wrong run");
+		},
 	},
 };
 
@@ -523,7 +634,7 @@ async function proofs(browser, name, file) {
 
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ["--no-sandbox", "--disable-gpu"] });
 for (const pair of process.argv.slice(2)) {
-	const [, onlyOperated, isProof, name, path] = /^(operated:)?(proof:)?(.*?)=(.*)$/.exec(pair), file = resolve(path);
+	const [, onlyOperated, isProof, onlyLabels, name, path] = /^(operated:)?(proof:)?(labels:)?(.*?)=(.*)$/.exec(pair), file = resolve(path);
 	if (isProof) {
 		await proofs(browser, name, file);
 		continue;
@@ -537,6 +648,11 @@ for (const pair of process.argv.slice(2)) {
 		continue;
 	}
 	const page = await open(browser, file);
+	await check(name + ": no label is cut off or overlaps another", (good) => labels(page, good));
+	if (onlyLabels) {
+		await page.context().close();
+		continue;
+	}
 	const hasTimeline = await page.locator(".timeline").count() > 0;
 	const passed = await page.locator(".banner.pass").count() > 0;
 	/* Expectations that do not hold come first, and may fill the screen. */

@@ -15,7 +15,7 @@ pages=()
 if [ ${#runs[@]} = 0 ]; then
 	scratch=$(mktemp -d)
 	trap 'rm -rf "$scratch"' EXIT
-	proofs=(spring-bugs design-dual-write live-planted-loss kafkajs-bugs)
+	proofs=(spring-bugs design-dual-write live-planted-loss kafkajs-bugs minority-kill minority-no-exec live-watch-topics-down)
 	kept=$(python3 -B "$here/../lib/kept.py" --also=crash "${proofs[@]/#/--also=}" en.html | sed -n 1p)
 	drawn=$(python3 -B "$here/../lib/drawn.py")
 	for name in $drawn; do
@@ -32,6 +32,10 @@ if [ ${#runs[@]} = 0 ]; then
 	printf '+20.000000000 out planted ~%s  </script><!-- <b id="planted">&amp;\\ я \377\n' 1 2 >>"$scratch/markup/logs/kafka1.log"
 	"$KCHAOS" report "$kept/runs/crash" "$scratch/markup" --lang ru -o "$scratch/markup.html"
 	pages+=("proof:markup=$scratch/markup.html")
+	for name in minority-no-exec spring-bugs homework; do
+		"$KCHAOS" report "$kept/runs/$name" --lang ru -o "$scratch/$name.html"
+		pages+=("labels:$name.ru=$scratch/$name.html")
+	done
 	if [ -n "${SCALE:-}" ]; then
 		"$SCALE" 30 1000 50 3 "$scratch/large" >"$scratch/scale.log" || { cat "$scratch/scale.log"; exit 1; }
 		large=$scratch/large

@@ -1,7 +1,8 @@
 """What a kept run shows, as a set; and a few runs that together show everything."""
 import re
 
-CARRIED = re.compile(r"<(script|style)\b.*?</\1>", re.DOTALL)
+# The picture of the cluster has tests of its own.
+CARRIED = re.compile(r"<(script|style|svg(?= xmlns))\b.*?</\1>", re.DOTALL)
 ELEMENT = re.compile(r'<(\w+)(?:[^>]*? class="([^"]*)")?')
 # The members of results.json whose value is a decision of kchaos, and no name, number or sentence.
 DECISION = re.compile(r"\.(kind|verdict|code|cause|state|plane|role|defect|symptom|came_back|reasons\.name)$")

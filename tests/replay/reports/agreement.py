@@ -58,9 +58,14 @@ def texts_of(name: str) -> list[str]:
                 for shape in SHAPES]
 
 
+def with_backticks(page: str) -> str:
+    """Code as the terminal and JSON write it."""
+    return re.sub("</?code>", "`", page)
+
+
 def read(name: str) -> Reports:
     short, text, page, writeup, document, results = texts_of(name)
-    return Reports(short, text, html.unescape(page), writeup.replace("\\", ""), document.replace("\\", ""), results)
+    return Reports(short, text, html.unescape(with_backticks(page)), writeup.replace("\\", ""), document.replace("\\", ""), results)
 
 
 def lanes(page: str) -> Iterator[tuple[str, str, list[Bar]]]:
@@ -183,7 +188,7 @@ def compare(r: Reports) -> Iterator[str]:
 
 
 def plain(text: str) -> str:
-    return "".join(html.unescape(text).replace("\\", "").split())
+    return "".join(html.unescape(with_backticks(text)).replace("\\", "").split())
 
 
 def compare_csv(results: dict, text: str) -> Iterator[str]:

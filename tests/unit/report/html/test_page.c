@@ -160,6 +160,26 @@ TEST(verdict_expectations_and_numbers_are_there_without_a_script)
 	has_unique_ids(page());
 }
 
+TEST(the_answer_comes_first_and_the_rest_is_folded)
+{
+	static const char *const order[] = {
+		"class=\"banner", "<figure class=\"picture\">", "id=\"r1-timeline\"",
+		"<details class=\"fold\">", "id=\"r1-story\""};
+	const char *html = page();
+
+	for (size_t i = 1; i < ARRAY_LEN(order); i++)
+		ck_assert_msg(strstr(html, order[i - 1]) &&
+				      strstr(html, order[i - 1]) < strstr(html, order[i]),
+			      "out of order: %s", order[i]);
+}
+
+TEST(code_in_a_sentence_is_code_but_a_name_stays_text)
+{
+	k.notes[0] = MESSAGE_FILL("lower `timeout` of {0}", "`a*b`");
+	k.f.n_notes = 1;
+	has("lower <code>timeout</code> of `a*b`");
+}
+
 TEST(nothing_is_fetched)
 {
 	has("default-src 'none'");
