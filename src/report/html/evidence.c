@@ -176,7 +176,9 @@ static void evidence_write_nodes(const struct page *p, const struct window *w)
 	for (size_t i = 0; i < p->f->n_node_spans; i++) {
 		const struct node_span *s = &p->f->node_spans[i];
 
-		if (s->state == NODE_UP || !window_overlaps(s->from_ns, s->to_ns, w))
+		if (s->state == NODE_UP ||
+		    (s->state == NODE_UNRESPONSIVE && !p->f->observed) ||
+		    !window_overlaps(s->from_ns, s->to_ns, w))
 			continue;
 		html_write(p, "<br>%s: %s %s .. %s", t->nodes[s->node].name,
 			   label_in(node_state_name(s->state), p->t->lang),

@@ -409,7 +409,7 @@
 			else if (isFinding || bar?.matches(".out"))
 				detail.push(...storyOf(run, data, next.span), ...fixes);
 			usualTab = source?.matches(".evidence > *") || (!source && detail.length && selected?.matches(".out")) ? "" : "logs";
-			one(slot, ".title").textContent = summary || (bar ? titleOfBar(bar) : data.words.span);
+			one(slot, ".title").textContent = summary || (selected ? titleOfBar(selected) : data.words.span);
 			one(slot, ".detail").replaceChildren(...detail);
 			one(slot, ".detail").scrollTop = 0;
 			input.value = next.q;

@@ -43,6 +43,20 @@ static const struct action_plan *story_only_listed(const struct findings *f,
 	return n == 1 ? only : NULL;
 }
 
+/* The command stands between the outer backticks; those within it are the user's. NULL: there is none. */
+static const char *story_command_as_code(const char *text)
+{
+	const char *first = strchr(text, '`'), *last = strrchr(text, '`');
+	struct message m;
+
+	if (first == last)
+		return NULL;
+	m = MESSAGE_FILL("{0}`{1}`{2}", message_textf("%.*s", (int)(first - text), text),
+			 message_textf("%.*s", (int)(last - first - 1), first + 1),
+			 last + 1);
+	return m.styled[LANG_EN];
+}
+
 /* None: a value is unknown. */
 static struct message story_action_sentence(const struct findings *f,
 					    const struct action_finding *a,
@@ -58,6 +72,10 @@ static struct message story_action_sentence(const struct findings *f,
 	did.en = message_pool_keep(action_sentence(&en));
 	if (did.en)
 		did.ru = message_pool_keep(action_sentence(&ru));
+	if (did.en && did.ru && planned && params_get(&planned->params, "run")) {
+		did.styled[LANG_EN] = story_command_as_code(did.en);
+		did.styled[LANG_RU] = story_command_as_code(did.ru);
+	}
 	return did;
 }
 

@@ -135,6 +135,10 @@ static void row_of_node(struct timeline_row *r, const struct findings *f, size_t
 	if (topology_is_external(&f->run->header.topology))
 		keys[NODE_UNKNOWN] = (struct legend_key){LOOK_UNKNOWN,
 							 MSG_STATE_NOT_OBSERVED};
+	/* Nobody has asked the node. */
+	if (!f->observed)
+		keys[NODE_UNRESPONSIVE] = (struct legend_key){LOOK_UNKNOWN,
+							      MSG_STATE_NOT_OBSERVED};
 	r->what = message_pair(node_roles_text(n), label_in(node_roles_text(n), LANG_RU));
 	r->name = host ? xasprintf("%s (%s)", n->name, host->name) : xstrdup(n->name);
 	for (size_t i = 0; i < f->n_node_spans; i++) {

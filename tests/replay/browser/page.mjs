@@ -504,7 +504,11 @@ const PROOFS = {
 	"live-watch-topics-down": {
 		async "the tile and the picture show the failure"(page, good) {
 			good(/^longest outage7\.00 s/.test(await page.textContent(".figures .decided")), await page.textContent(".figures"));
-			good(await page.locator('.picture [data-tile="online"] .kp-bad').count() === 1, "no partition is offline in the picture");
+			good(/unavailable/.test(await page.textContent('.picture [data-tile="whole-cluster"]')), "the picture shows no outage");
+			await page.click(".banner .proof");
+			await reasonFirst(page, good);
+			await inSight(page, good, ".story code", "./maintain");
+			await inSight(page, good, ".advice", "Fix:");
 		},
 	},
 	"spring-bugs": {

@@ -330,8 +330,14 @@ TEST(what_is_no_character_is_replaced)
 
 TEST(what_nobody_observed_is_not_told)
 {
+	static struct node_span unasked = {SEC(5), SEC(85), 0, NODE_UNRESPONSIVE, NULL};
+
 	k.f.observed = false;
+	k.f.node_spans = &unasked;
+	k.f.n_node_spans = 1;
 	has("This run has no monitoring data");
+	has_not(">not responding<");
+	has_not("kafka1: silent");
 	has_not("kafka2 (epoch 5)");
 	is_whole(page());
 }
