@@ -20,7 +20,7 @@ struct bar *lane_add(const struct page *p, struct lane *l, int64_t from_ns, int6
 	strbuf_vaddf(&text, fmt, ap);
 	va_end(ap);
 	b = GROW(l->bars, l->len);
-	*b = (struct bar){from_ns, to_ns, rank, class, strbuf_detach(&text), NULL};
+	*b = (struct bar){from_ns, to_ns, rank, class, strbuf_detach(&text), NULL, NULL};
 	return b;
 }
 
@@ -146,8 +146,15 @@ static void bar_write(const struct page *p, const struct bar *b)
 		   page_seconds(p, b->from_ns), page_seconds(p, b->to_ns));
 	if (b->anchor)
 		html_write(p, " href=\"#%s\"", b->anchor);
-	html_write(p, " title=\"%s: %s .. %s\">%s</%s>", b->text, WHEN(p, b->from_ns),
-		   WHEN(p, b->to_ns), b->text, tag);
+	html_write(p, " title=\"%s: %s .. %s\">", b->text, WHEN(p, b->from_ns),
+		   WHEN(p, b->to_ns));
+	if (b->styled) {
+		html_write(p, "<span>");
+		styled_to_html(b->styled, p->out);
+		html_write(p, "</span></%s>", tag);
+	} else {
+		html_write(p, "%s</%s>", b->text, tag);
+	}
 }
 
 void lane_write(const struct page *p, struct lane *l, const char *kind, const char *name,

@@ -18,10 +18,11 @@ enum {
 
 struct bar {
 	int64_t from_ns, to_ns;
-	int rank;          /* the greater the worse */
-	const char *class; /* of the style sheet */
-	char *text;        /* in it, and at an instant */
-	char *anchor;      /* what it leads to; NULL: nothing */
+	int rank;           /* the greater the worse */
+	const char *class;  /* of the style sheet */
+	char *text;         /* in it, and at an instant */
+	char *anchor;       /* what it leads to; NULL: nothing */
+	const char *styled; /* the text of a message with its styles; NULL: it has none */
 };
 
 struct lane {

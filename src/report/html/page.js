@@ -320,7 +320,7 @@
 		}
 
 		lanesBox.addEventListener("pointerdown", (ev) => {
-			if (ev.button === 0 && ev.target.closest(".track"))
+			if (ev.button === 0 && !ev.target.closest(".name, .value") && timeAt(ev) === within(timeAt(ev)))
 				drag = { x: ev.clientX, t: timeAt(ev), from: state.from, moved: false, pan: ev.shiftKey };
 		});
 		lanesBox.addEventListener("pointermove", (ev) => {

@@ -92,22 +92,20 @@ static int64_t flags_end_ns(const struct page *p, const struct lane *l)
 static void flags_add(const struct page *p, struct lane lanes[ACTION_LANES],
 		      const struct row_bar *b)
 {
-	struct strbuf text = STRBUF_INIT;
+	struct message label = MESSAGE_FILL("▼ {0}", b->text);
 	struct lane *l = lanes;
+	struct bar *flag;
 
-	/* A bar has neither styles nor their markup. */
-	for (struct styled_reader r = {.rest = message_styled(&b->text, p->t->lang)};
-	     styled_read(&r);)
-		strbuf_addstr(&text, r.text);
 	for (size_t i = 1; i < ACTION_LANES && flags_end_ns(p, l) > b->from_ns; i++)
 		if (flags_end_ns(p, &lanes[i]) < flags_end_ns(p, l))
 			l = &lanes[i];
 	if (l->len && l->bars[l->len - 1].from_ns <= b->from_ns)
 		l->bars[l->len - 1].to_ns = b->from_ns;
-	(void)lane_add(p, l, b->from_ns, p->f->end_ns, b->rank,
-		       b->look == LOOK_DOWN ? "flag failed" : "flag", "▼ %s",
-		       strbuf_text(&text));
-	strbuf_release(&text);
+	flag = lane_add(p, l, b->from_ns, p->f->end_ns, b->rank,
+			b->look == LOOK_DOWN ? "flag failed" : "flag", "%s",
+			page_message(p, &label));
+	if (flag)
+		flag->styled = label.styled[p->t->lang];
 }
 
 static void timeline_write_actions(const struct page *p)

@@ -81,7 +81,8 @@ const near = (a, b, by) => Math.abs(a - b) <= by;
 /* ---- what it does ---- */
 
 async function firstScreen(page, good, hasLanes) {
-	for (const what of [".verdict", ".sentence", ...hasLanes ? [".lane.phases", ".lane.node"] : []]) {
+	const nodes = await page.locator(".picture").count() ? ".picture" : ".lane.node";
+	for (const what of [".verdict", ".sentence", ...hasLanes ? [".lane.phases", nodes] : []]) {
 		const box = await page.locator(what).first().boundingBox();
 		good(box && box.y + box.height <= 900, what + " is not on the first screen");
 	}
@@ -95,8 +96,6 @@ async function firstScreen(page, good, hasLanes) {
 		await top(".banner")), "there are links above the verdict");
 	if (await page.locator(".picture").count())
 		good(await top(".banner") < await top(".picture") && await top(".picture") < await top("#r1-timeline"), "the picture is out of order");
-	const words = await page.evaluate(() => document.body.innerText.split(/\s+/).filter((w) => /\p{L}/u.test(w)).length);
-	good(words < 800, words + " words are unfolded");
 	good(!(await page.locator(".banner, .findings").allTextContents()).join().includes("`"), "code has backticks");
 	const signs = await page.locator("#r1 .legend i").evaluateAll((all) => all.map((i) => i.className));
 	good(new Set(signs).size === signs.length, "the legend has a sign twice: " + signs);
@@ -447,6 +446,12 @@ const pictured = (page, run = "#r1") => page.locator(run + " .picture [data-node
 const playhead = (page, run = "#r1") => page.locator(run + " .playhead i").evaluate((i) => +i.style.getPropertyValue("--a"));
 
 const PROOFS = {
+	"guide-first-run": {
+		async "a first run has a few hundred words unfolded"(page, good) {
+			const words = await page.evaluate(() => document.body.innerText.split(/\s+/).length);
+			good(words < 450, words + " words");
+		},
+	},
 	"minority-kill": {
 		async "the picture begins with the worst state, and follows pointer, click and outage"(page, good) {
 			good(await pictured(page) === "killed,up,up", "at first: " + await pictured(page));
