@@ -65,6 +65,14 @@ TEST(a_late_start_stands_at_its_time)
 	ck_assert_int_eq(line(0)->at_ns, 35 * NS_PER_S);
 }
 
+TEST(a_late_effect_is_named)
+{
+	fake_action(&k, "cpu", 3, 5000, 15000);
+	story_make(&story, fake_analyse(&k));
+	ck_assert_msg(strstr(line(0)->what.en, "(in effect only from +15.00 s"), "%s",
+		      line(0)->what.en);
+}
+
 TEST(a_killed_leader_and_what_followed)
 {
 	(void)outage("checkout", 2, 10000, 19000);
