@@ -23,6 +23,8 @@
 	 * @typedef {{count: number, draw: () => Node[]}} Tab
 	 */
 	const ROWS_AT_ONCE = 100, AFTER_ACTION = 10000, SHORTEST = 1000, STORY_LEAD = 2000;
+	/* A finding is about an outage if they share this much of their times. */
+	const OUTAGE_SHARE = 0.9;
 	/* Without a tab, an outage shows only its reason, and any other time its logs. */
 	const DEFAULTS = { bar: "", tab: "", q: "", source: "", order: "" };
 	const russian = document.documentElement.lang === "ru";
@@ -323,7 +325,8 @@
 	function barOfOutage(bars, view) {
 		/** @type {(bar: HTMLElement) => number} */
 		const shared = (bar) => Math.min(spanOfBar(bar)[1], view.span[1]) - Math.max(spanOfBar(bar)[0], view.span[0]);
-		const isOwn = (/** @type {HTMLElement} */ bar) => (view.id.endsWith("-timeline") ? bar.matches(".served .out")
+		const isOwn = (/** @type {HTMLElement} */ bar) => (view.id.endsWith("-timeline")
+			? bar.matches(".served .out") && shared(bar) >= OUTAGE_SHARE * Math.max(...[view.span, spanOfBar(bar)].map(([a, b]) => b - a))
 			: bar.getAttribute("href") === "#" + view.id);
 		return bars.filter((bar) => isOwn(bar) && shared(bar) > 0 && bar.offsetWidth).sort((a, b) => shared(b) - shared(a))[0];
 	}

@@ -234,7 +234,7 @@ async function withoutScript(browser, file, good) {
 		good(await page.locator(id).isVisible(), "a window's link does not lead to its evidence");
 	}
 	await page.emulateMedia({ media: "print" });
-	good(await page.locator("#r1-setup").isVisible(), "a section stays folded on paper");
+	good(await page.locator("#r1-expect").isVisible(), "a section stays folded on paper");
 	await page.context().close();
 }
 
