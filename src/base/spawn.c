@@ -1,6 +1,5 @@
 #include "base/spawn.h"
 
-#include "base/mem.h"
 #include "base/os.h"
 
 #include <errno.h>
@@ -15,7 +14,7 @@
 	0x80 /* C libraries of Linux have it so, for GNU programs only */
 #endif
 
-enum { GLANCE_MS = 5, TERM_MS = 500, SIGNAL_CODE = 128, CHUNK = 4096 };
+enum { GLANCE_MS = 5, TERM_MS = 500 };
 
 /* Our threads block signals and ignore some: a child starts with none of that. */
 static void set_attributes(posix_spawnattr_t *attr, bool own_session)
@@ -101,36 +100,8 @@ int spawn_end(pid_t pid, int grace_ms)
 	return status;
 }
 
-int spawn_shell(const char *script, char *const *env, int out, pid_t *pid)
-{
-	char shell[] = "/bin/sh", option[] = "-c", *text = xstrdup(script);
-	char *argv[] = {shell, option, text, NULL};
-	int rc = spawn_child(&(struct spawn){.program = shell,
-					     .argv = argv,
-					     .env = env,
-					     .in = -1,
-					     .out = out,
-					     .err = out},
-			     pid);
-
-	free(text);
-	return rc;
-}
-
-bool spawn_read_output(int fd, size_t max, struct strbuf *out)
-{
-	char chunk[CHUNK];
-	ssize_t n;
-
-	while ((n = read(fd, chunk, sizeof(chunk))) > 0) {
-		size_t room = out->len < max ? max - out->len : 0;
-
-		strbuf_add(out, chunk, (size_t)n < room ? (size_t)n : room);
-	}
-	return n < 0 && (errno == EAGAIN || errno == EINTR);
-}
-
 int spawn_exit_code(int status)
 {
-	return WIFEXITED(status) ? WEXITSTATUS(status) : SIGNAL_CODE + WTERMSIG(status);
+	return WIFEXITED(status) ? WEXITSTATUS(status)
+				 : SIGNAL_EXIT_CODES + WTERMSIG(status);
 }

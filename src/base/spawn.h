@@ -2,13 +2,13 @@
  * spawn.h - another program as a child process, which starts with nothing of ours: no blocked or ignored
  * signals, no open files but its three, a process group of its own (Ctrl-C is for us to pass on).
  *
+ * A program that is waited for runs through child.h; this is for those that run beside us.
  * Owner: the caller, who waits for the child. Threads: any. Fails: returns the errno, 0 when it runs.
  */
 #ifndef BASE_SPAWN_H
 #define BASE_SPAWN_H
 
 #include "base/base.h"
-#include "base/strbuf.h"
 
 #include <sys/types.h>
 
@@ -29,14 +29,8 @@ int spawn_child(const struct spawn *s, pid_t *pid);
  * then SIGKILL. Returns its status as of waitpid(). */
 int spawn_end(pid_t pid, int grace_ms);
 
-/* Starts /bin/sh -c SCRIPT; `out` gets both of its outputs. */
-int spawn_shell(const char *script, char *const *env, int out, pid_t *pid);
-
-/* Appends what a non-blocking pipe has now. Drops what `out` has no room for in `max` bytes. False: the output has
- * ended. */
-bool spawn_read_output(int fd, size_t max, struct strbuf *out);
-
-/* As a shell reports it: 128 and the number of the signal that ended the process. */
+/* As a shell reports it: a signal that ended the process is added to this number. */
+enum { SIGNAL_EXIT_CODES = 128 };
 int spawn_exit_code(int status);
 
 #endif

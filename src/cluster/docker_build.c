@@ -4,15 +4,11 @@
  * They are built at every start, so that they are of today's sources; Docker's cache makes that short. The Compose
  * plugin does it where it is installed, since it has BuildKit; else the engine's own builder.
  */
-#include <fcntl.h>
-#include <poll.h>
-#include <unistd.h>
 
+#include "base/child.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "base/os.h"
 #include "base/secret.h"
-#include "base/spawn.h"
 #include "base/str.h"
 #include "base/word_list.h"
 #include "cluster/docker_up.h"
@@ -21,7 +17,7 @@
 #include "compose/words.h"
 #include "docker/build_context.h"
 
-enum { OUTPUT_KEPT = 8192, OUTPUT_LINE_MAX = 200, BUILD_TICK_MS = 200 };
+enum { OUTPUT_KEPT = 8192, OUTPUT_LINE_MAX = 200 };
 
 static bool build_mode_is(const char *word)
 {
@@ -93,48 +89,24 @@ static void plugin_arguments(const struct compose *c, const struct service *s,
 	*GROW(out->items, out->len) = NULL;
 }
 
-/* Keeps the end of the output. */
-static int plugin_follow(struct startup *u, pid_t pid, int fd, struct strbuf *output)
-{
-	bool is_open = true;
-
-	(void)fcntl(fd, F_SETFL, O_NONBLOCK); /* cannot fail on a pipe of our own */
-	while (is_open && !build_is_off(u)) {
-		(void)poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1,
-			   BUILD_TICK_MS);
-		is_open = spawn_read_output(fd, SIZE_MAX, output);
-		if (output->len > OUTPUT_KEPT)
-			strbuf_drop_front(output, output->len - OUTPUT_KEPT);
-	}
-	return spawn_exit_code(spawn_end(pid, is_open ? 0 : 5000));
-}
-
-/* Returns the exit code; -1: there is no `docker`. */
+/* Keeps the end of the output. Returns the exit code; -1: there is no `docker`. */
 static int docker_program_run(struct startup *u, const struct text_list *argv,
 			      struct strbuf *output)
 {
 	struct text_list env = {0};
-	int ends[2], code = -1;
-	bool is_running;
-	pid_t pid;
+	struct child_result r;
 
-	if (os_pipe(ends) < 0)
-		return -1;
 	plugin_environment(u->compose, &env);
-	is_running = spawn_child(&(struct spawn){.program = "docker",
-						 .argv = argv->items,
-						 .env = env.items,
-						 .in = -1,
-						 .out = ends[1],
-						 .err = ends[1],
-						 .own_session = true},
-				 &pid) == 0;
-	(void)close(ends[1]);
-	if (is_running)
-		code = plugin_follow(u, pid, ends[0], output);
-	(void)close(ends[0]);
+	r = child_run(&(struct child_job){
+		.argv = argv->items,
+		.env = env.items,
+		.out = {.text = output, .most = OUTPUT_KEPT, .keeps_end = true},
+		.joins_outputs = true,
+		.own_session = true,
+		.is_cancelled = build_is_off,
+		.arg = u});
 	text_list_release(&env);
-	return code;
+	return r.ending == CHILD_NOT_STARTED ? -1 : r.exit_code;
 }
 
 /* `docker compose VERB SERVICE` */

@@ -1,18 +1,10 @@
 #include "docker/registry_login.h"
 
-#include <errno.h>
-#include <fcntl.h>
-#include <poll.h>
-#include <signal.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
 #include "base/base64.h"
+#include "base/child.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "base/os.h"
 #include "base/secret.h"
-#include "base/spawn.h"
 #include "docker/call.h"
 
 /* Under this name logins to Docker Hub are kept, for reasons of history. */
@@ -38,69 +30,40 @@ char *registry_of_image(const char *ref)
 
 /* ---- a credential program ---- */
 
-struct program {
-	int in, out; /* our ends of its pipes */
-	pid_t pid;
-	bool is_cancelled;
+struct credential_query {
+	struct strbuf answer;
+	login_off_fn *is_off;
+	void *arg;
 };
 
-static bool start_program(const char *name, struct program *p)
+static bool credential_query_must_end(void *arg)
+{
+	const struct credential_query *q = arg;
+
+	return q->answer.len > ANSWER_MAX || (q->is_off && q->is_off(q->arg));
+}
+
+/* The server's name is its input. */
+static struct child_result credential_program_run(const char *name, const char *server,
+						  struct credential_query *q)
 {
 	char *file = xasprintf("docker-credential-%s", name);
 	char *argv[] = {file, (char[]){"get"}, NULL};
-	int in[2] = {-1, -1}, out[2] = {-1, -1},
-	    null = open("/dev/null", O_WRONLY | O_CLOEXEC);
-	bool ok = null >= 0 && os_pipe(in) == 0 && os_pipe(out) == 0;
-	struct spawn s = {.program = file,
-			  .argv = argv,
-			  .env = environ,
-			  .in = in[0],
-			  .out = out[1],
-			  .err = null};
+	struct child_result r = {.ending = CHILD_NOT_STARTED};
+	struct strbuf input = STRBUF_INIT;
 
-	ok = ok && spawn_child(&s, &p->pid) == 0;
-	for (size_t i = 0; i < 3; i++) {
-		int fd = (int[]){in[0], out[1], null}[i];
-
-		if (fd >= 0)
-			(void)close(fd);
-	}
-	p->in = in[1];
-	p->out = out[0];
-	if (!ok) {
-		if (p->in >= 0)
-			(void)close(p->in);
-		if (p->out >= 0)
-			(void)close(p->out);
-	}
+	strbuf_addstr(&input, server);
+	if (!strchr(name, '/'))
+		r = child_run(&(struct child_job){
+			.argv = argv,
+			.input = &input,
+			.out = {.text = &q->answer, .most = ANSWER_MAX + 1},
+			.timeout_ns = PROGRAM_SECONDS * NS_PER_S,
+			.is_cancelled = credential_query_must_end,
+			.arg = q});
+	strbuf_release(&input);
 	free(file);
-	return ok;
-}
-
-/* The server's name goes in and fits into any pipe; SIGPIPE is ignored by main(). */
-static bool credential_program_query(struct program *p, const char *server,
-				     struct strbuf *out, login_off_fn *is_off, void *arg)
-{
-	size_t n = strlen(server);
-	/* A program that ends without reading may have printed why. */
-	ssize_t got = write(p->in, server, n) == (ssize_t)n || errno == EPIPE ? 1 : -1;
-	char buf[4096];
-
-	(void)close(p->in);
-	for (int tenths = 0; got > 0 && tenths < PROGRAM_SECONDS * 10;) {
-		struct pollfd fd = {.fd = p->out, .events = POLLIN};
-		int ready = poll(&fd, 1, 100);
-
-		p->is_cancelled = is_off && is_off(arg);
-		if (p->is_cancelled)
-			got = -1;
-		else if (ready > 0 && (got = read(p->out, buf, sizeof(buf))) > 0)
-			strbuf_add(out, buf, (size_t)got);
-		else if (ready == 0)
-			tenths++;
-	}
-	(void)close(p->out);
-	return got == 0 && !out->overflow;
+	return r;
 }
 
 static void credential_program_warn(const char *name, const char *server, const char *why)
@@ -130,31 +93,26 @@ static void credential_program_failed(const char *name, const char *server, int 
 static json_t *read_program(const char *name, const char *server, login_off_fn *is_off,
 			    void *arg)
 {
-	struct strbuf text = STRBUF_INIT;
+	struct credential_query q = {.is_off = is_off, .arg = arg};
+	struct child_result r = credential_program_run(name, server, &q);
+	bool is_too_long = q.answer.len > ANSWER_MAX;
+	bool has_answered = r.ending == CHILD_EXITED && !is_too_long;
 	struct err ignored = {0};
-	struct program p = {0};
-	json_t *o = NULL;
-	bool has_answered;
-	int status;
+	json_t *o = has_answered && r.exit_code == 0
+			    ? js_parse(strbuf_text(&q.answer), q.answer.len, &ignored)
+			    : NULL;
 
-	if (strchr(name, '/') || !start_program(name, &p)) {
+	if (r.ending == CHILD_NOT_STARTED)
 		credential_program_warn(
 			name, server,
 			"it cannot be started; install it, or remove it from Docker's config.json");
-		return NULL;
-	}
-	strbuf_limit(&text, ANSWER_MAX);
-	has_answered = credential_program_query(&p, server, &text, is_off, arg);
-	status = spawn_end(p.pid, has_answered ? 1000 : 0);
-	if (has_answered && status == 0)
-		o = js_parse(strbuf_text(&text), text.len, &ignored);
-	if (has_answered && status != 0)
-		credential_program_failed(name, server, spawn_exit_code(status),
-					  strbuf_text(&text));
-	else if (!o && !p.is_cancelled)
+	else if (has_answered && r.exit_code != 0)
+		credential_program_failed(name, server, r.exit_code,
+					  strbuf_text(&q.answer));
+	else if (!o && (r.ending != CHILD_CANCELLED || is_too_long))
 		credential_program_warn(name, server,
 					"it gave no valid response; try 'docker login'");
-	strbuf_release(&text);
+	strbuf_release(&q.answer);
 	return o;
 }
 

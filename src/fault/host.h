@@ -2,7 +2,7 @@
  * host.h - runs a command of the user on the machine of kchaos: /bin/sh -c, in its own process group.
  *
  * Its input is empty. The last 64 KiB of its output are kept. At the end of the time limit, or when `cancel` becomes
- * true, the whole group is killed. Background processes of a command that ends by itself keep running.
+ * true, the whole group is ended as base/child.h says. Background processes of a command that ends by itself keep running.
  * Owner: the caller. Threads: any. Fails: if the command could not be started, took too long, or was interrupted. Its
  * exit code is no failure here.
  */

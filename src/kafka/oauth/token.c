@@ -1,26 +1,22 @@
 #include "kafka/oauth/token.h"
 
 #include "base/base64.h"
+#include "base/child.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "base/os.h"
 #include "base/secret.h"
-#include "base/spawn.h"
 #include "base/utf8.h"
 #include "docker/json.h"
 #include "docker/web_client.h"
 #include "kafka/security/oauth_config.h"
 
 #include <ctype.h>
-#include <errno.h>
-#include <poll.h>
-#include <unistd.h>
 
 #define ENDPOINT_TIMEOUT_NS (10 * NS_PER_S)
 #define COMMAND_TIMEOUT_NS  (30 * NS_PER_S)
 #define BLANKS              " \t\r\n"
 
-enum { LIFETIME_MAX_S = 24 * 3600, COMMAND_GLANCE_MS = 100, COMMAND_EXIT_MS = 2000 };
+enum { LIFETIME_MAX_S = 24 * 3600 };
 
 static void oauth_wipe(struct strbuf *b)
 {
@@ -235,76 +231,44 @@ static int oauth_ask_endpoint(const struct oauth_config *c, struct strbuf *answe
 
 /* ---- a command ---- */
 
+static bool oauth_answer_is_too_long(void *arg)
+{
+	const struct strbuf *answer = arg;
+
+	return answer->len > OAUTH_ANSWER_MAX;
+}
+
 /* It runs in the folder of the configuration. Its standard error is ours, so that it can say what
  * is wrong. */
-static int oauth_start_command(char *command, char *dir, int out, pid_t *pid)
+static int oauth_ask_command(char *command, char *dir, struct strbuf *answer,
+			     struct err *e)
 {
 	char shell[] = "/bin/sh", option[] = "-c",
 	     script[] = "CDPATH= cd -- \"$1\" && eval \"$2\"";
 	char *argv[] = {shell, option, script, shell, dir, command, NULL};
+	struct child_result r = child_run(
+		&(struct child_job){.argv = argv,
+				    .out = {.text = answer, .most = OAUTH_ANSWER_MAX + 1},
+				    .err.is_shown = true,
+				    .timeout_ns = COMMAND_TIMEOUT_NS,
+				    .is_cancelled = oauth_answer_is_too_long,
+				    .arg = answer});
 
-	return spawn_child(&(struct spawn){.program = shell,
-					   .argv = argv,
-					   .env = environ,
-					   .in = -1,
-					   .out = out,
-					   .err = STDERR_FILENO},
-			   pid);
-}
-
-static int oauth_await_command(pid_t pid, int fd, struct strbuf *answer, struct err *e)
-{
-	struct pollfd output = {.fd = fd, .events = POLLIN};
-	struct clock clock;
-	bool is_open = true;
-	int code;
-
-	clock_start(&clock);
-	while (is_open && answer->len <= OAUTH_ANSWER_MAX &&
-	       clock_now(&clock) < COMMAND_TIMEOUT_NS) {
-		ssize_t n;
-		char chunk[4096];
-
-		if (poll(&output, 1, COMMAND_GLANCE_MS) <= 0)
-			continue;
-		n = read(fd, chunk, sizeof(chunk));
-		is_open = n > 0 || (n < 0 && errno == EINTR);
-		strbuf_add(answer, chunk, n > 0 ? (size_t)n : 0);
-		mem_wipe(chunk, sizeof(chunk));
-	}
-	code = spawn_exit_code(spawn_end(pid, is_open ? 0 : COMMAND_EXIT_MS));
-	if (answer->len > OAUTH_ANSWER_MAX)
+	if (r.ending == CHILD_NOT_STARTED)
+		return err_set(e, CODE_NO_RESOURCE, "cannot run /bin/sh: %s",
+			       ERRNO_TEXT(r.error));
+	if (oauth_answer_is_too_long(answer))
 		return 0; /* it is refused as no token */
-	if (is_open)
+	if (r.ending == CHILD_TIMED_OUT)
 		return err_set(e, CODE_TOKEN_REFUSED,
 			       OAUTH_COMMAND_KEY
 			       " did not end within %d s; it cannot ask for input",
 			       (int)(COMMAND_TIMEOUT_NS / NS_PER_S));
-	return code == 0 ? 0
-			 : err_set(e, CODE_TOKEN_REFUSED,
-				   OAUTH_COMMAND_KEY
-				   " failed with exit code %d; try it in a shell",
-				   code);
-}
-
-static int oauth_ask_command(char *command, char *dir, struct strbuf *answer,
-			     struct err *e)
-{
-	int ends[2], rc;
-	pid_t pid;
-
-	if (os_pipe(ends) < 0)
-		return err_set_errno(e, CODE_NO_RESOURCE,
-				     "cannot make a pipe for " OAUTH_COMMAND_KEY);
-	rc = oauth_start_command(command, dir, ends[1], &pid);
-	(void)close(ends[1]);
-	if (rc != 0)
-		rc = err_set(e, CODE_NO_RESOURCE, "cannot run /bin/sh: %s",
-			     ERRNO_TEXT(rc));
-	else
-		rc = oauth_await_command(pid, ends[0], answer, e);
-	(void)close(ends[0]);
-	return rc;
+	return r.exit_code == 0 ? 0
+				: err_set(e, CODE_TOKEN_REFUSED,
+					  OAUTH_COMMAND_KEY
+					  " failed with exit code %d; try it in a shell",
+					  r.exit_code);
 }
 
 /* ---- the login ---- */

@@ -3,23 +3,15 @@
  *
  * All processes of the group that still run when the request ends are killed, so that they do not accumulate.
  */
+#include "base/child.h"
 #include "base/mem.h"
-#include "base/os.h"
 #include "base/secret.h"
-#include "base/spawn.h"
 #include "base/utf8.h"
 #include "load/drivers/request.h"
 #include "model/cluster/command_environment.h"
 #include "model/kafka/kafka_error.h"
 #include "model/kafka/log_cause.h"
 #include "model/kafka/operation.h"
-
-#include <errno.h>
-#include <fcntl.h>
-#include <poll.h>
-#include <signal.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 enum { OUTPUT_MAX = 1024 * 1024 };
 
@@ -44,52 +36,9 @@ void request_command_close(struct request_client *a)
 
 /* ---- requests ---- */
 
-/* The process stays a zombie, so that its group can still be killed. */
-static bool command_has_ended(pid_t pid)
+static bool command_must_end(void *arg)
 {
-	siginfo_t info = {0};
-
-	return waitid(P_PID, (id_t)pid, &info, WEXITED | WNOHANG | WNOWAIT) < 0
-		       ? errno != EINTR
-		       : info.si_pid == pid;
-}
-
-static int command_wait_ms(const struct request_client *a, bool is_open, int64_t until_ns)
-{
-	int64_t ms = (until_ns - control_now(a->control)) / NS_PER_MS + 1;
-	/* it closed its output, so it ends soon */
-	int64_t most = is_open ? LOAD_GLANCE_MS : 1;
-
-	return ms < most ? (int)(ms > 0 ? ms : 0) : (int)most;
-}
-
-/* False: it was still running at `until_ns`, or the load gave up. */
-static bool command_wait(struct request_client *a, pid_t pid, int fd, int64_t until_ns)
-{
-	bool is_open = true;
-
-	while (!command_has_ended(pid)) {
-		struct pollfd p = {.fd = is_open ? fd : -1, .events = POLLIN};
-
-		if (request_must_end(a) || control_now(a->control) >= until_ns)
-			return false;
-		(void)poll(&p, 1, command_wait_ms(a, is_open, until_ns));
-		if (is_open)
-			is_open = spawn_read_output(fd, OUTPUT_MAX, &a->command->output);
-	}
-	if (is_open)
-		(void)spawn_read_output(fd, OUTPUT_MAX, &a->command->output);
-	return true;
-}
-
-static int command_end(pid_t pid)
-{
-	int status = 0;
-
-	(void)kill(-pid, SIGKILL); /* it may have ended already */
-	while (waitpid(pid, &status, 0) < 0 && errno == EINTR)
-		;
-	return spawn_exit_code(status);
+	return request_must_end(arg);
 }
 
 /* The offset is the exit code. */
@@ -103,36 +52,31 @@ static void command_answer(const struct request_client *a, int code,
 	out->offset = code;
 }
 
-static bool command_start(const struct request_client *a, int output, pid_t *pid)
+static void request_command_run(struct request_client *a, int64_t until_ns,
+				struct request_result *out)
 {
 	char *script = request_id_fill(a->plan->target, &a->ids, a->seq);
-	int rc = spawn_shell(script, a->command->env, output, pid);
+	struct child_result r = child_run(&(struct child_job){
+		.script = script,
+		.env = a->command->env,
+		.out = {.text = &a->command->output, .most = OUTPUT_MAX},
+		.joins_outputs = true,
+		.timeout_ns = ns_max(until_ns - control_now(a->control), 1),
+		.leaves_nothing = true,
+		.is_cancelled = command_must_end,
+		.arg = a});
 
 	free(script);
-	return rc == 0;
-}
-
-static void request_command_run(struct request_client *a, const int ends[2],
-				int64_t until_ns, struct request_result *out)
-{
-	bool has_ended;
-	pid_t pid;
-	int code;
-
-	if (fcntl(ends[0], F_SETFL, O_NONBLOCK) < 0 || !command_start(a, ends[1], &pid)) {
+	if (r.ending == CHILD_NOT_STARTED) {
 		out->outcome = OUTCOME_REJECTED; /* nothing was run */
 		out->error = CLIENT_ERR_NO_RESOURCE;
-		(void)close(ends[1]);
 		return;
 	}
-	(void)close(ends[1]); /* the command's end */
-	has_ended = command_wait(a, pid, ends[0], until_ns);
-	out->done_ns = control_now(a->control);
-	code = command_end(pid);
-	if (has_ended)
-		command_answer(a, code, out);
+	out->done_ns = control_now(a->control) - r.cleanup_ns;
+	if (r.ending == CHILD_EXITED)
+		command_answer(a, r.exit_code, out);
 	else
-		out->error = request_must_end(a) ? 0 : CLIENT_ERR_TIMED_OUT;
+		out->error = r.ending == CHILD_CANCELLED ? 0 : CLIENT_ERR_TIMED_OUT;
 }
 
 void request_keep_output(struct request_client *a, const char *output)
@@ -151,20 +95,12 @@ void request_keep_output(struct request_client *a, const char *output)
 void request_command(struct request_client *a, int64_t until_ns,
 		     struct request_result *out)
 {
-	int ends[2];
-
 	if (!a->command->env)
 		a->command->env = command_environment_add(
 			command_environment_new(a->control->topology),
 			&a->control->setup_values);
 	strbuf_clear(&a->command->output);
-	if (os_pipe(ends) < 0) {
-		out->outcome = OUTCOME_REJECTED;
-		out->error = CLIENT_ERR_NO_RESOURCE;
-		return;
-	}
-	request_command_run(a, ends, until_ns, out);
-	(void)close(ends[0]); /* was read only */
+	request_command_run(a, until_ns, out);
 	if (out->error && !control_warmup_is_over(a->control))
 		request_keep_output(a, strbuf_text(&a->command->output));
 }

@@ -5,12 +5,9 @@
 #include "report/render/escape.h"
 #include "report/timeline/char_timeline.h"
 
-#include "base/spawn.h"
+#include "base/child.h"
 
 #include <errno.h>
-#include <stdio.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 enum {
 	LEGEND_LEFT = 90,
@@ -274,107 +271,48 @@ static void chart_escape_svg(struct strbuf *svg, size_t from)
 	free(text);
 }
 
-/* ---- gnuplot: script, picture and errors are in temporary files, so neither process waits for the other ---- */
+/* ---- gnuplot ---- */
 
-enum { LIMIT_MS = 30000, COMPLAINT_SHOWN = 200 };
+enum { GNUPLOT_SECONDS = 30, COMPLAINT_BYTES = 4096, COMPLAINT_SHOWN = 200 };
 
-/* Standard input, output and error of the child. */
-struct files {
-	FILE *at[3];
-};
-
-static int open_files(struct files *f, const struct strbuf *script, struct err *e)
+static int gnuplot_set_error(struct child_result r, const char *said, struct err *e)
 {
-	for (int i = 0; i < 3; i++) {
-		f->at[i] = tmpfile();
-		if (!f->at[i])
-			return err_set_errno(e, CODE_FILE_WRITE,
-					     "cannot make a temporary file for a chart");
-	}
-	if (fwrite(strbuf_text(script), 1, script->len, f->at[0]) != script->len ||
-	    fflush(f->at[0]) != 0 || lseek(fileno(f->at[0]), 0, SEEK_SET) < 0)
-		return err_set_errno(e, CODE_FILE_WRITE,
-				     "cannot write a temporary file for a chart");
-	return 0;
-}
-
-static int gnuplot_start(const struct files *f, pid_t *out, struct err *e)
-{
-	char program[] = "gnuplot", defaults[] = "-d", input[] = "-";
-	char *argv[] = {program, defaults, input, NULL};
-	int rc = spawn_child(&(struct spawn){.program = program,
-					     .argv = argv,
-					     .env = environ,
-					     .in = fileno(f->at[0]),
-					     .out = fileno(f->at[1]),
-					     .err = fileno(f->at[2])},
-			     out);
-
-	if (rc == ENOENT)
+	said += strspn(said, "\n ");
+	errno = r.error;
+	if (r.error == ENOENT)
 		return err_set(
 			e, CODE_CHART,
 			"there is no gnuplot to draw with: install gnuplot-nox and "
 			"fonts-dejavu-core");
-	errno = rc;
-	return rc ? err_set_errno(e, CODE_CHART, "cannot start gnuplot") : 0;
-}
-
-static int gnuplot_read_output(FILE *from, struct strbuf *out, struct err *e)
-{
-	char bytes[1 << 16];
-	size_t n;
-
-	rewind(from);
-	while ((n = fread(bytes, 1, sizeof(bytes), from)) > 0)
-		strbuf_add(out, bytes, n);
-	return ferror(from)
-		       ? err_set_errno(e, CODE_CHART, "cannot read what gnuplot drew")
-		       : 0;
-}
-
-static int gnuplot_set_error(FILE *said, bool ended, struct err *e)
-{
-	struct strbuf text = STRBUF_INIT;
-	const char *line;
-
-	if (gnuplot_read_output(said, &text, e) < 0) {
-		strbuf_release(&text);
-		return -1;
-	}
-	line = strbuf_text(&text);
-	line += strspn(line, "\n ");
-	if (ended)
-		(void)err_set(e, CODE_CHART, "gnuplot failed: %.*s",
-			      (int)strnlen(line, COMPLAINT_SHOWN), line);
-	else
-		(void)err_set(e, CODE_CHART,
-			      "gnuplot did not end within 30 s, or was ended: try again "
-			      "when the machine is less busy");
-	strbuf_release(&text);
-	return -1;
+	if (r.ending == CHILD_NOT_STARTED)
+		return err_set_errno(e, CODE_CHART, "cannot start gnuplot");
+	if (r.ending == CHILD_EXITED && r.exit_code <= SIGNAL_EXIT_CODES)
+		return err_set(e, CODE_CHART, "gnuplot failed: %.*s",
+			       (int)strnlen(said, COMPLAINT_SHOWN), said);
+	return err_set(e, CODE_CHART,
+		       "gnuplot did not end within 30 s, or was ended: try again "
+		       "when the machine is less busy");
 }
 
 /* Appends what gnuplot writes. */
 static int gnuplot_run(const struct strbuf *script, struct strbuf *out, struct err *e)
 {
-	struct files f = {{NULL}};
-	size_t before = out->len;
-	pid_t child;
-	int rc = open_files(&f, script, e);
+	char *argv[] = {(char[]){"gnuplot"}, (char[]){"-d"}, (char[]){"-"}, NULL};
+	struct strbuf picture = STRBUF_INIT, said = STRBUF_INIT;
+	struct child_result r = child_run(
+		&(struct child_job){.argv = argv,
+				    .input = script,
+				    .out = {.text = &picture, .most = SIZE_MAX},
+				    .err = {.text = &said, .most = COMPLAINT_BYTES},
+				    .timeout_ns = GNUPLOT_SECONDS * NS_PER_S});
+	int rc = r.ending == CHILD_EXITED && r.exit_code == 0 && picture.len
+			 ? 0
+			 : gnuplot_set_error(r, strbuf_text(&said), e);
 
 	if (rc == 0)
-		rc = gnuplot_start(&f, &child, e);
-	if (rc == 0) {
-		int status = spawn_end(child, LIMIT_MS);
-
-		if (status == 0)
-			rc = gnuplot_read_output(f.at[1], out, e);
-		if (rc == 0 && out->len == before)
-			rc = gnuplot_set_error(f.at[2], WIFEXITED(status), e);
-	}
-	for (int i = 0; i < 3; i++)
-		if (f.at[i])
-			(void)fclose(f.at[i]); /* without a name: nothing to be kept */
+		strbuf_add(out, strbuf_text(&picture), picture.len);
+	strbuf_release(&picture);
+	strbuf_release(&said);
 	return rc;
 }
 

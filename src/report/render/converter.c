@@ -1,22 +1,21 @@
 #include "report/render/converter.h"
 
+#include "base/child.h"
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/shell_word.h"
-#include "base/spawn.h"
 #include "base/str.h"
 #include "base/utf8.h"
 
 #include <ftw.h>
 #include <signal.h>
 #include <stdatomic.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 enum {
 	CONVERTER_MS = 120 * 1000,
-	CONVERTER_POLL_MS = 20,
+
 	CONVERTER_EXIT_MS = 1000,
 	CONVERTED_BYTES = 256 << 20,
 	COMPLAINT_CHARS = 200
@@ -199,31 +198,24 @@ static bool converter_is_complete(const struct converter *c, const char *output)
 	return n > 0 && strstr(tail, c->last_line);
 }
 
-/* Leaves the exit status to spawn_end(). */
-static bool converter_has_exited(pid_t pid)
-{
-	siginfo_t info = {0};
-
-	return waitid(P_PID, (id_t)pid, &info, WEXITED | WNOHANG | WNOWAIT) < 0 ||
-	       info.si_pid == pid;
-}
-
-/* Chrome on macOS may stay after it has written the file. Ends the program; true: the file is complete. */
-static bool converter_await(const struct converter *c, pid_t pid, const char *output)
-{
+struct conversion {
+	const struct converter *converter;
+	const char *output;
 	struct clock clock;
-	int status;
+	/* NEVER: the output is not complete. */
+	int64_t complete_ns;
+};
 
-	clock_start(&clock);
-	while (!atomic_load(&converter_is_interrupted) && !converter_has_exited(pid) &&
-	       !converter_is_complete(c, output) &&
-	       clock_now(&clock) < CONVERTER_MS * NS_PER_MS)
-		clock_sleep_until(&clock,
-				  clock_now(&clock) + CONVERTER_POLL_MS * NS_PER_MS);
-	status = spawn_end(pid, converter_is_complete(c, output) ? CONVERTER_EXIT_MS : 0);
-	(void)kill(-pid, SIGKILL); /* its children would go on writing into the folder */
-	return c->last_line ? converter_is_complete(c, output)
-			    : status == 0 && file_exists(output);
+/* Chrome on macOS may stay after it has written the file. */
+static bool conversion_is_over(void *arg)
+{
+	struct conversion *x = arg;
+
+	if (x->complete_ns == NEVER && converter_is_complete(x->converter, x->output))
+		x->complete_ns = clock_now(&x->clock);
+	return atomic_load(&converter_is_interrupted) ||
+	       (x->complete_ns != NEVER &&
+		clock_now(&x->clock) > x->complete_ns + CONVERTER_EXIT_MS * NS_PER_MS);
 }
 
 /* Chromium refuses to start its sandbox as root. */
@@ -231,8 +223,8 @@ static bool converter_execute(const struct converter *c, const char *program,
 			      const char *dir, const char *output)
 {
 	struct strbuf script = STRBUF_INIT;
-	bool has_worked;
-	pid_t pid;
+	struct conversion x = {.converter = c, .output = output, .complete_ns = NEVER};
+	struct child_result r;
 
 	strbuf_addstr(&script, "CDPATH= cd -- ");
 	shell_append_quoted(&script, dir);
@@ -241,11 +233,19 @@ static bool converter_execute(const struct converter *c, const char *program,
 	strbuf_addf(&script, " %s %s >log 2>&1",
 		    c->programs == browsers && geteuid() == 0 ? "--no-sandbox" : "",
 		    c->arguments);
-	has_worked = spawn_shell(strbuf_text(&script), environ, STDERR_FILENO, &pid) ==
-			     0 &&
-		     converter_await(c, pid, output);
+	clock_start(&x.clock);
+	/* Its children would go on writing into the folder. */
+	r = child_run(&(struct child_job){.script = strbuf_text(&script),
+					  .out.is_shown = true,
+					  .joins_outputs = true,
+					  .timeout_ns = CONVERTER_MS * NS_PER_MS,
+					  .leaves_nothing = true,
+					  .is_cancelled = conversion_is_over,
+					  .arg = &x});
 	strbuf_release(&script);
-	return has_worked;
+	return c->last_line ? converter_is_complete(c, output)
+			    : r.ending == CHILD_EXITED && r.exit_code == 0 &&
+				      file_exists(output);
 }
 
 static int converter_remove_entry(const char *path, UNUSED const struct stat *st,
