@@ -42,6 +42,7 @@ libyaml-dev           libyaml-devel           libyaml
 libzstd-dev           libzstd-devel           zstd
 lintian               -                       -
 mmdebstrap            -                       -
+musl-tools            musl-gcc                -
 npm                   npm                     node
 openssh-client        openssh-clients         openssh
 openssh-server        openssh-server          openssh
@@ -253,6 +254,11 @@ group_writeup() {
 	# Fedora has none; its checks are then skipped.
 	if has apt-get; then need cmark-gfm has cmark-gfm; fi
 	need python3 has python3
+}
+
+# What compiles against the C library of Alpine.
+group_musl() {
+	need musl-tools has musl-gcc
 }
 
 # What converts the write-up and counts its pages, in the font that it asks for.

@@ -2,22 +2,24 @@
 #include "advice/evidence.h"
 #include "analyse/common/partition_history.h"
 #include "base/mem.h"
+#include "base/system_text.h"
 
-/* By what Kafka or Java has logged. */
+/* By what Kafka or Java has logged: an error of the system, or else these words. */
 static const struct {
-	const char *words;
+	enum system_error error;
 	enum msg_id remedy;
+	const char *words;
 } exit_remedies[] = {
-	{"No space left on device", MSG_REMEDY_DISK_FULL},
-	{"Disk quota exceeded", MSG_REMEDY_DISK_FULL},
-	{"Java heap space", MSG_REMEDY_HEAP},
-	{"Too many open files", MSG_REMEDY_OPEN_FILES},
-	{"Read-only file system", MSG_REMEDY_BAD_DISK},
-	{"Input/output error", MSG_REMEDY_BAD_DISK},
-	{"Permission denied", MSG_REMEDY_BAD_DISK},
-	{"AccessDeniedException", MSG_REMEDY_BAD_DISK},
-	{"all log dirs", MSG_REMEDY_BAD_DISK},
-	{"unable to register with the controller", MSG_REMEDY_REGISTRATION},
+	{SYSTEM_NO_SPACE, MSG_REMEDY_DISK_FULL, NULL},
+	{SYSTEM_OVER_QUOTA, MSG_REMEDY_DISK_FULL, NULL},
+	{SYSTEM_NO_ERROR, MSG_REMEDY_HEAP, "Java heap space"},
+	{SYSTEM_TOO_MANY_FILES, MSG_REMEDY_OPEN_FILES, NULL},
+	{SYSTEM_READ_ONLY, MSG_REMEDY_BAD_DISK, NULL},
+	{SYSTEM_IO_ERROR, MSG_REMEDY_BAD_DISK, NULL},
+	{SYSTEM_DENIED, MSG_REMEDY_BAD_DISK, "AccessDeniedException"},
+	{SYSTEM_NO_ERROR, MSG_REMEDY_BAD_DISK, "all log dirs"},
+	{SYSTEM_NO_ERROR, MSG_REMEDY_REGISTRATION,
+	 "unable to register with the controller"},
 };
 
 static struct message remedy_for_exit(const struct exit_finding *x, const char *name)
@@ -25,7 +27,8 @@ static struct message remedy_for_exit(const struct exit_finding *x, const char *
 	if (x->out_of_memory)
 		return remedy_of(MSG_REMEDY_MEMORY_LIMIT, name);
 	for (size_t i = 0; x->cause && i < ARRAY_LEN(exit_remedies); i++)
-		if (strstr(x->cause, exit_remedies[i].words))
+		if (system_error_in(x->cause, exit_remedies[i].error) ||
+		    (exit_remedies[i].words && strstr(x->cause, exit_remedies[i].words)))
 			return remedy_of(exit_remedies[i].remedy, name);
 	return MESSAGE_NONE;
 }

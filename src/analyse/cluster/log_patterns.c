@@ -5,11 +5,14 @@
  * These rows only explain: no number and no verdict depends on them.
  */
 #include "analyse/cluster/log_warnings.h"
-#include "analyse/cluster/peculiarities.h"
 #include "analyse/cluster/steps.h"
 #include "base/mem.h"
 #include "base/sieve.h"
+#include "base/system_text.h"
 #include "model/plan/probe_topic.h"
+
+/* It is meant only with the C library's words for a name server that failed. */
+static const char failed_lookup[] = "UnknownHostException: ";
 
 /* The words say no more than the line does, also when it is written at a start or at each retry.
  * The first that fits counts, and tells most. '#' in the words: the number or name right behind the
@@ -19,7 +22,7 @@ static const struct log_pattern {
 	enum log_subject subject;
 	const char *needle, *words, *russian;
 } log_patterns[] = {
-	{LOG_ABOUT_FAILURE, "No space left on device",
+	{LOG_ABOUT_FAILURE, SYSTEM_TEXT_NO_SPACE,
 	 "had a full disk",
 	 "исчерпал место на диске"},
 	{LOG_ABOUT_FAILURE, "java.lang.OutOfMemoryError",
@@ -73,7 +76,7 @@ static const struct log_pattern {
 	{LOG_ABOUT_QUORUM, "Completed transition to CandidateState",
 	 "became a candidate for quorum leader",
 	 "выдвинулся на выборы лидера кворума"},
-	{LOG_ABOUT_CONNECTION, LOOKUP_FAILURE,
+	{LOG_ABOUT_CONNECTION, failed_lookup,
 	 "could not look up a name, because the name server failed",
 	 "не смог найти адрес по имени из-за сбоя сервера имён"},
 	{LOG_ABOUT_CONNECTION, "could not be established. ",
@@ -164,7 +167,9 @@ static const struct log_pattern *log_pattern_match(const char *line)
 
 	sieve_init(&text, line);
 	for (size_t i = 0; i < ARRAY_LEN(log_patterns); i++)
-		if (sieve_has(&text, log_patterns[i].needle))
+		if (sieve_has(&text, log_patterns[i].needle) &&
+		    (log_patterns[i].needle != failed_lookup ||
+		     system_error_in(line, SYSTEM_LOOKUP_FAILED)))
 			return &log_patterns[i];
 	return NULL;
 }

@@ -3,6 +3,7 @@
 #include "analyse/common/missed_stop.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/system_text.h"
 #include "base/word_list.h"
 #include "model/run/peculiar_setup.h"
 
@@ -318,14 +319,14 @@ static void lookups_count_of_node(struct lookup_tally *t, const struct findings 
 	size_t len;
 
 	for (size_t i = 0; i < f->n_log_patterns; i++)
-		has_failure |= f->log_patterns[i].node == n->id &&
-			       f->log_patterns[i].line &&
-			       strstr(f->log_patterns[i].line, LOOKUP_FAILURE);
+		has_failure |=
+			f->log_patterns[i].node == n->id && f->log_patterns[i].line &&
+			system_error_in(f->log_patterns[i].line, SYSTEM_LOOKUP_FAILED);
 	if (!has_failure || run_container_log(f->run, n, &lines, &len, &ignored) < 0)
 		return;
 	for (size_t i = 1; i < len; i++)
 		if (lines[i].at_ns >= f->begin_ns &&
-		    strstr(lines[i].text, LOOKUP_FAILURE) &&
+		    system_error_in(lines[i].text, SYSTEM_LOOKUP_FAILED) &&
 		    strstr(lines[i].text, LOOKUP_EXCEPTION))
 			lookup_count(t, f, lines, i);
 	run_log_lines_free(lines, len);

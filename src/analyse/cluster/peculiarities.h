@@ -9,8 +9,6 @@
 
 #include "analyse/findings/findings.h"
 
-#define LOOKUP_FAILURE "Temporary failure in name resolution"
-
 enum peculiarity_kind {
 	PECULIAR_SIGTERM,
 	PECULIAR_ROLE,

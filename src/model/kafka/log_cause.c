@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/system_text.h"
 
 #include <stdio.h>
 
@@ -13,7 +14,7 @@ static const char *const signs[] = {
 	"InconsistentClusterIdException:",
 	"InvalidReplicationFactorException:",
 	"java.lang.OutOfMemoryError",
-	"No space left on device",
+	SYSTEM_TEXT_NO_SPACE,
 	"AccessDeniedException:",
 	"entrypoint:",
 	"Exception in thread \"main\"",

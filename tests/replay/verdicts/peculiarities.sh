@@ -44,6 +44,8 @@ check "look-ups that hang are named, with the line of the log" says silent-dns d
 	'name of a stopped node hung.*: Temporary failure in name resolution.*# Conclusions.*a name server that answers'
 check "the short write-up names them too" says silent-dns md 'name of a stopped node hung.*a name server that answers'
 check "many elections are counted" says silent-dns md 'The controller was elected [a-z]+ times'
+sed -i.old 's/Temporary failure in name resolution/Try again/' "$work"/silent-dns/logs/*.log
+check "musl's words for them count, too" says silent-dns json slow-lookup
 sed -i.old 's/Name or service not known/Temporary failure in name resolution/' "$work"/homework-no-exec/logs/*.log
 check "look-ups that fail at once do not hang" lacks homework-no-exec json slow-lookup
 
