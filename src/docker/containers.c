@@ -108,19 +108,19 @@ enum engine_result container_start(struct engine *en, const char *id, struct err
 	return call_act(en, &c, NO_CONTAINER, e);
 }
 
-/* The grace to wait for when the engine uses the container's own. */
-static int64_t own_grace_ms(struct engine *en, const char *id)
+/* Without a timeout of its own, the daemon would take its default. */
+static int container_own_grace_s(struct engine *en, const char *id)
 {
 	struct container_state s;
 	struct err ignored = {0}; /* the stop reports it better */
-	int64_t grace_s = 10;
+	int grace_s = DEFAULT_STOP_TIMEOUT_S;
 
 	if (container_inspect(en, id, &s, &ignored) != ENGINE_DONE)
-		return grace_s * 1000;
+		return grace_s;
 	if (s.stop_timeout_s >= 0)
 		grace_s = s.stop_timeout_s;
 	container_state_release(&s);
-	return grace_s * 1000;
+	return grace_s;
 }
 
 enum engine_result container_stop(struct engine *en, const char *id, int grace_s,
@@ -128,9 +128,10 @@ enum engine_result container_stop(struct engine *en, const char *id, int grace_s
 {
 	struct call c = verb(id, "/stop");
 
-	if (grace_s >= 0)
-		call_query_int(&c, "t", grace_s);
-	c.extra_ms = grace_s >= 0 ? grace_s * INT64_C(1000) : own_grace_ms(en, id);
+	if (grace_s < 0)
+		grace_s = container_own_grace_s(en, id);
+	call_query_int(&c, "t", grace_s);
+	c.extra_ms = grace_s * INT64_C(1000);
 	return call_act(en, &c, NO_CONTAINER, e);
 }
 

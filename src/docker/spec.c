@@ -258,13 +258,10 @@ static void put_ulimits(json_t *host, const struct container_spec *s,
 	json_decref(list);
 }
 
+/* The default of a daemon may be a driver whose logs cannot be read, or that drops lines. */
 static void put_log(json_t *host, const struct container_spec *s)
 {
-	json_t *o;
-
-	if (!s->log_driver && s->log_options.len == 0)
-		return;
-	o = js_put_object(host, "LogConfig");
+	json_t *o = js_put_object(host, "LogConfig");
 	js_put_text(o, "Type", s->log_driver ? s->log_driver : "json-file");
 	js_put_pairs(o, "Config", &s->log_options);
 }
@@ -336,7 +333,8 @@ static void put_host(json_t *host, const struct container_spec *s,
 	js_put_texts(host, "CapDrop", &s->cap_drop);
 	js_put_texts(host, "SecurityOpt", &s->security_opt);
 	js_put_pairs(host, "Sysctls", &s->sysctls);
-	js_put_true(host, "Init", s->init);
+	/* With `init` in its configuration, a daemon would put another process before the one that gets the signals. */
+	(void)json_object_set_new(host, "Init", json_boolean(s->init));
 	js_put_true(host, "Privileged", s->privileged);
 	js_put_true(host, "ReadonlyRootfs", s->read_only);
 	js_put_true(host, "AutoRemove", s->auto_remove);
@@ -398,9 +396,7 @@ json_t *spec_to_json(const struct container_spec *s, const struct engine *en)
 	js_put_text(o, "MacAddress", s->mac_address);
 	js_put_true(o, "AttachStdin", s->is_held);
 	js_put_true(o, "StdinOnce", s->is_held);
-	if (s->has_stop_timeout)
-		(void)json_object_set_new(o, "StopTimeout",
-					  json_integer(s->stop_timeout_s));
+	(void)json_object_set_new(o, "StopTimeout", json_integer(spec_stop_timeout_s(s)));
 	put_exposed(o, s);
 	put_health(o, &s->health, engine_has_api(en, 44));
 	put_host(js_put_object(o, "HostConfig"), s, en);

@@ -93,7 +93,7 @@ struct container_spec {
 	struct pair_list storage_options;
 	struct pair_list annotations; /* left out for engines below API 1.43 */
 	char *stop_signal;
-	int stop_timeout_s; /* when has_stop_timeout */
+	int stop_timeout_s; /* when has_stop_timeout; see spec_stop_timeout_s() */
 	bool has_stop_timeout;
 	char *restart_policy; /* "no", "always", "unless-stopped", "on-failure" */
 	int restart_max;      /* on-failure: tries */
@@ -144,5 +144,14 @@ void text_list_take(struct text_list *l, char *text);
 /* Adds a text that is not in the list yet; NULL is none. */
 void text_list_add_once(struct text_list *l, const char *text /* or NULL */);
 bool text_lists_same(const struct text_list *a, const struct text_list *b);
+
+/* What Compose documents. Daemons have other defaults: some versions of Docker Desktop wait one second. */
+enum { DEFAULT_STOP_TIMEOUT_S = 10 };
+
+/* The time between SIGTERM and SIGKILL. */
+static inline int spec_stop_timeout_s(const struct container_spec *s)
+{
+	return s->has_stop_timeout ? s->stop_timeout_s : DEFAULT_STOP_TIMEOUT_S;
+}
 
 #endif

@@ -11,8 +11,7 @@
 
 static int64_t service_grace_ns(const struct service *s)
 {
-	return s && s->spec.has_stop_timeout ? s->spec.stop_timeout_s * NS_PER_S
-					     : 10 * NS_PER_S;
+	return (s ? spec_stop_timeout_s(&s->spec) : DEFAULT_STOP_TIMEOUT_S) * NS_PER_S;
 }
 
 static struct settings service_read_settings(const struct service *s)

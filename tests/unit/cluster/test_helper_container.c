@@ -87,10 +87,10 @@ TEST(a_helper_gets_no_more_rights_than_were_asked_for)
 		"\"Labels\":{\"io.kchaos.version\":\"" KCHAOS_VERSION
 		"\",\"io.kchaos.project\":\"proj\","
 		"\"io.kchaos.role\":\"helper\",\"io.kchaos.run-id\":\"run-9\"},"
-		"\"Healthcheck\":{\"Test\":[\"NONE\"]},"
+		"\"StopTimeout\":10,\"Healthcheck\":{\"Test\":[\"NONE\"]},"
 		"\"HostConfig\":{\"NetworkMode\":\"container:proj-kafka1-1\","
 		"\"PortBindings\":{},\"Mounts\":[],\"LogConfig\":{\"Type\":\"json-file\"},"
-		"\"CapAdd\":[\"NET_ADMIN\",\"NET_RAW\"],\"CapDrop\":[\"ALL\"]}}");
+		"\"CapAdd\":[\"NET_ADMIN\",\"NET_RAW\"],\"CapDrop\":[\"ALL\"],\"Init\":false}}");
 }
 
 TEST(a_helper_outside_the_network_has_none_and_sees_volumes_when_asked)

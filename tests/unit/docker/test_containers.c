@@ -118,6 +118,19 @@ TEST(stopping_asks_for_the_grace_and_names_the_version)
 			 "POST /v1.41/containers/c1/stop?t=3 ");
 }
 
+/* Some versions of Docker Desktop wait one second if nobody names a time. */
+LOOP_TEST(the_grace_is_never_left_to_the_daemon, 2)
+{
+	on("GET", "/containers/c1/json", 200,
+	   _i ? "{\"Id\":\"c1\",\"State\":{\"Status\":\"running\"},\"Config\":{\"StopTimeout\":30}}"
+	      : "{\"Id\":\"c1\",\"State\":{\"Status\":\"running\"},\"Config\":{}}");
+	on("POST", "/containers/c1/stop", 204, NULL);
+	ck_assert_int_eq(container_stop(en, "c1", -1, &e), ENGINE_DONE);
+	ck_assert_str_eq(fake_engine_request(f, 1),
+			 _i ? "POST /v1.41/containers/c1/stop?t=30 "
+			    : "POST /v1.41/containers/c1/stop?t=10 ");
+}
+
 static void small_spec(struct container_spec *s)
 {
 	struct port_map *p = GROW(s->ports, s->n_ports);
