@@ -8,14 +8,19 @@ static void *decoder_on_opened(void *arg, const struct traffic_connection *from,
 			       int64_t at_ns)
 {
 	struct followed_connection *c = xcalloc(1, sizeof(*c));
+	bool is_of_machine = from->origin == TRAFFIC_FROM_MACHINE ||
+			     (from->origin == TRAFFIC_FROM_ELSEWHERE &&
+			      decoder_has_own_address(arg, from->peer));
 
 	c->decoder = arg;
 	c->node = from->node;
 	c->service = xstrdup_or_null(from->service);
-	c->address = from->origin == TRAFFIC_FROM_ELSEWHERE ? xstrdup(from->peer) : NULL;
+	c->address = is_of_machine || from->origin != TRAFFIC_FROM_ELSEWHERE
+			     ? NULL
+			     : xstrdup(from->peer);
 	c->opened_ns = c->lost_ns = c->now_ns = c->last_request_ns = at_ns;
 	c->progress = FETCH_PROGRESS_NONE;
-	c->seeks_owner = from->origin == TRAFFIC_FROM_MACHINE && from->is_start_seen;
+	c->seeks_owner = is_of_machine && from->is_start_seen;
 	c->is_start_seen = from->is_start_seen;
 	c->from_client.is_lost = c->from_broker.is_lost = !from->is_start_seen;
 	if (from->protocol == SECURITY_SSL || from->protocol == SECURITY_SASL_SSL) {
@@ -202,6 +207,7 @@ void decoder_free(struct decoder *d)
 	socket_owners_release(&d->owners);
 	live_traffic_release(&d->live);
 	text_list_release(&d->live_client_ids);
+	text_list_release(&d->own_addresses);
 	(void)pthread_mutex_destroy(&d->live_lock);
 	mem_wipe(&d->secret, sizeof(d->secret));
 	free(d);

@@ -85,6 +85,23 @@ static void live_add_name(struct text_list *names, const char *name)
 		text_list_add(names, name);
 }
 
+bool decoder_has_own_address(struct decoder *d, const char *address)
+{
+	bool has;
+
+	(void)pthread_mutex_lock(&d->live_lock);
+	has = text_list_has(&d->own_addresses, address);
+	(void)pthread_mutex_unlock(&d->live_lock);
+	return has;
+}
+
+void decoder_note_own_address(struct decoder *d, const char *address)
+{
+	(void)pthread_mutex_lock(&d->live_lock);
+	live_add_name(&d->own_addresses, address);
+	(void)pthread_mutex_unlock(&d->live_lock);
+}
+
 void live_note_client_id(struct followed_connection *c)
 {
 	if (c->is_own)

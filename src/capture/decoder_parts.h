@@ -75,7 +75,7 @@ struct decoder {
 	struct socket_owners owners;
 	pthread_mutex_t live_lock;
 	struct live_traffic live;
-	struct text_list live_client_ids;
+	struct text_list live_client_ids, own_addresses;
 };
 
 /* A request that waits for its response. */
@@ -207,6 +207,9 @@ void connection_stop(struct followed_connection *c);
 
 /* decoder_requests.c */
 bool client_id_is_own(const char *id);
+/* Docker Desktop translates the address of this machine. kchaos' own connections show to what. */
+void decoder_note_own_address(struct decoder *d, const char *address);
+bool decoder_has_own_address(struct decoder *d, const char *address);
 /* By the client id of a request. Leaves it out if it is that of a node or of kchaos. */
 void connection_identify(struct followed_connection *c, const struct exchange *x);
 /* NULL: requests of this kind are not decoded. */

@@ -51,6 +51,8 @@ void connection_identify(struct followed_connection *c, const struct exchange *x
 {
 	c->client_id = client_id_of_series(x->client_id);
 	c->is_own = client_id_is_own(c->client_id);
+	if (c->is_own && c->address)
+		decoder_note_own_address(c->decoder, c->address);
 	if (c->is_own ? !c->decoder->follows_own || strcmp(c->client_id, "kchaos") != 0
 		      : request_is_of_node(c->client_id, x->key)) {
 		connection_leave_out(c);

@@ -125,6 +125,23 @@ TEST(names_have_no_uuids_and_differ)
 	ck_assert_str_eq(kit_analyse()->clients[2].name.en, "app (a client)");
 }
 
+/* Through Docker Desktop, a broker sees this machine under an address that is no gateway. */
+LOOP_TEST(the_address_of_own_connections_is_this_machine, 2)
+{
+	struct traffic_connection from = {.node = 1,
+					  .origin = TRAFFIC_FROM_ELSEWHERE,
+					  .peer = "192.168.65.1",
+					  .is_start_seen = true};
+
+	kit_produce(kit_connect_from(&from, "kchaos", 0), "own", 500);
+	if (_i)
+		memcpy(from.peer, "10.1.2.3", sizeof("10.1.2.3"));
+	kit_write(kit_connect_from(&from, "p", 1000), "a", 0, 1000);
+	kit_log(0, "a");
+	ck_assert_uint_eq(kit_analyse()->n_clients, 1);
+	STORY_HAS(_i ? "10.1.2.3" : "\np on this machine: ");
+}
+
 TEST(a_connection_without_a_response_belongs_to_the_only_writer)
 {
 	struct traffic_connection from = {
