@@ -64,6 +64,7 @@ bool os_signal_session(pid_t session, int signal);
 extern const char os_kill_session_script[];
 
 struct os_connection {
+	/* by which os_find_holders() knows it */
 	uint64_t inode;
 	/* bytes so far, without retransmissions */
 	uint64_t sent, received;

@@ -2,6 +2,7 @@
 #include "base/os.h"
 
 #include "base/file.h"
+#include "base/mac_connections.h"
 #include "base/mem.h"
 
 #include <errno.h>
@@ -12,7 +13,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 #ifdef __APPLE__
+#include <libproc.h>
 #include <mach-o/dyld.h>
+#include <sys/sysctl.h>
 #endif
 
 static void keep_to_us(UNUSED void *arg, int fd)
@@ -198,6 +201,13 @@ int64_t os_contended_ns(void)
 
 char *os_cpu_model(void)
 {
+#ifdef __APPLE__
+	char name[128] = "";
+	size_t bytes = sizeof(name) - 1;
+
+	if (sysctlbyname("machdep.cpu.brand_string", name, &bytes, NULL, 0) == 0)
+		return xstrdup(name);
+#endif
 	return NULL;
 }
 
@@ -240,6 +250,81 @@ char *os_process_info(UNUSED pid_t pid, UNUSED const char *name)
 	return xstrdup("");
 }
 
+#ifdef __APPLE__
+
+/* More may come between asking for the size of a list and reading it. */
+enum { LIST_SPARE = 16 * 1024 };
+
+struct os_connection *os_connections(size_t *out_len)
+{
+	static const char name[] = "net.inet.tcp.pcblist64";
+	struct os_connection *all;
+	size_t bytes = 0;
+	uint8_t *table;
+
+	*out_len = 0;
+	if (sysctlbyname(name, NULL, &bytes, NULL, 0) != 0)
+		return NULL;
+	bytes += LIST_SPARE;
+	table = xcalloc(bytes, 1);
+	all = sysctlbyname(name, table, &bytes, NULL, 0) == 0
+		      ? mac_connections_read(table, bytes, out_len)
+		      : NULL;
+	free(table);
+	return all;
+}
+
+/* 0: it is no TCP socket. */
+static uint64_t socket_key(pid_t pid, const struct proc_fdinfo *file)
+{
+	struct socket_fdinfo s;
+	const struct in_sockinfo *in = &s.psi.soi_proto.pri_tcp.tcpsi_ini;
+
+	if (file->proc_fdtype != PROX_FDTYPE_SOCKET ||
+	    proc_pidfdinfo(pid, file->proc_fd, PROC_PIDFDSOCKETINFO, &s, sizeof(s)) !=
+		    (int)sizeof(s) ||
+	    s.psi.soi_kind != SOCKINFO_TCP)
+		return 0;
+	return mac_connection_key((uint16_t)in->insi_lport, (uint16_t)in->insi_fport);
+}
+
+static void process_mark_sockets(pid_t pid, pid_t session, struct os_connection *all,
+				 size_t len)
+{
+	int bytes = proc_pidinfo(pid, PROC_PIDLISTFDS, 0, NULL, 0);
+	struct proc_fdinfo *files;
+
+	if (bytes <= 0)
+		return;
+	files = xcalloc((size_t)bytes + LIST_SPARE, 1);
+	bytes = proc_pidinfo(pid, PROC_PIDLISTFDS, 0, files, bytes + LIST_SPARE);
+	for (int i = 0; i < bytes / (int)sizeof(*files); i++) {
+		uint64_t key = socket_key(pid, &files[i]);
+
+		for (size_t k = 0; key && k < len; k++)
+			if (all[k].inode == key)
+				all[k].session = session;
+	}
+	free(files);
+}
+
+void os_find_holders(pid_t session, struct os_connection *all, size_t len)
+{
+	int bytes = proc_listpids(PROC_UID_ONLY, geteuid(), NULL, 0);
+	pid_t *pids;
+
+	if (bytes <= 0)
+		return;
+	pids = xcalloc((size_t)bytes + LIST_SPARE, 1);
+	bytes = proc_listpids(PROC_UID_ONLY, geteuid(), pids, bytes + LIST_SPARE);
+	for (int i = 0; i < bytes / (int)sizeof(*pids); i++)
+		if (pids[i] > 0 && getsid(pids[i]) == session)
+			process_mark_sockets(pids[i], session, all, len);
+	free(pids);
+}
+
+#else
+
 struct os_connection *os_connections(size_t *out_len)
 {
 	*out_len = 0;
@@ -250,6 +335,8 @@ void os_find_holders(UNUSED pid_t session, UNUSED struct os_connection *all,
 		     UNUSED size_t len)
 {
 }
+
+#endif
 
 bool os_has_containers(void)
 {
