@@ -63,11 +63,15 @@ int application_find_parts(const struct action_ctx *ctx, const struct action_pla
 	struct text_list except = application_exceptions(ctx->plan, a);
 	int rc = application_list_services(ctx, &except, &out->services, e);
 
+	out->has_all_programs = true;
 	for (size_t i = 0; ctx->running_members && i < ctx->plan->n_programs; i++) {
 		const struct workload_plan *w = &ctx->plan->programs[i];
 
-		if (!program_is_service(w) && !text_list_has(&except, w->name) &&
-		    ctx->running_members(ctx->arg, w->name) > 0)
+		if (program_is_service(w) || ctx->running_members(ctx->arg, w->name) <= 0)
+			continue;
+		if (text_list_has(&except, w->name))
+			out->has_all_programs = false;
+		else
 			text_list_add(&out->programs, w->name);
 	}
 	text_list_release(&except);
@@ -97,11 +101,24 @@ struct ids application_running_brokers(const struct action_ctx *ctx)
 
 /* ---- evict ---- */
 
+static bool traffic_knows_programs(const struct live_traffic *t)
+{
+	for (size_t i = 0; i < t->n_clients; i++)
+		if (t->clients[i].program)
+			return true;
+	return false;
+}
+
+/* Where the system does not tell programs apart, all of them together are the clients of this machine. */
 static bool application_has_client(const struct application_parts *p,
+				   const struct live_traffic *t,
 				   const struct live_client *c)
 {
-	return (c->service && text_list_has(&p->services, c->service)) ||
-	       (c->program && text_list_has(&p->programs, c->program));
+	if (c->service)
+		return text_list_has(&p->services, c->service);
+	if (c->program)
+		return text_list_has(&p->programs, c->program);
+	return p->programs.len && p->has_all_programs && !traffic_knows_programs(t);
 }
 
 /* The client ids in the group that only killed clients have. */
@@ -115,7 +132,7 @@ static struct text_list application_dead_ids(const struct application_parts *p,
 		const struct live_client *c = &t->clients[i];
 
 		if (text_list_has(&c->groups, group))
-			text_list_add(application_has_client(p, c) ? &killed : &alive,
+			text_list_add(application_has_client(p, t, c) ? &killed : &alive,
 				      c->client_id ? c->client_id : "");
 	}
 	for (size_t i = 0; i < killed.len; i++)
@@ -135,7 +152,7 @@ struct text_list application_groups(const struct plan *plan,
 	for (size_t i = 0; i < t->n_clients; i++) {
 		const struct text_list *own = &t->clients[i].groups;
 
-		if (!application_has_client(p, &t->clients[i]))
+		if (!application_has_client(p, t, &t->clients[i]))
 			continue;
 		for (size_t k = 0; k < own->len; k++)
 			if (!plan_owns_group(plan, own->items[k]) &&

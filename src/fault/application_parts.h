@@ -19,6 +19,8 @@
 
 struct application_parts {
 	struct text_list services, programs;
+	/* No other program of the plan runs on this machine. */
+	bool has_all_programs;
 };
 void application_parts_release(struct application_parts *p);
 

@@ -67,8 +67,8 @@
 	/* what is wrong */ \
 	X(APP_UNCHECKED, "result of send not checked: {0} accepted {0:request is|requests are} not in {1}, and Kafka had not acknowledged {0:it|them}", \
 	  "результат отправки не проверяется: принятых запросов нет в {1} ({0}), и Kafka их не подтверждала") \
-	X(DEPLOY_IGNORED, "still ran when the grace period after SIGTERM was over, and was killed", \
-	  "не завершился за отведённое после SIGTERM время и был завершён принудительно") \
+	X(DEPLOY_IGNORED, "still ran {0} after SIGTERM, when its grace period was over, and was killed", \
+	  "не завершился за {0}, отведённые ему после SIGTERM, и был завершён принудительно") \
 	X(DEPLOY_NO_SECOND, "a second instance of {0} ({1})", "второй экземпляр {0} ({1})") \
 	X(DEPLOY_SHARE, "{0} of them in the deployment", "из них при развёртывании: {0}") \
 	X(DEPLOY_ALL, "in the deployment", "при развёртывании") \

@@ -1,5 +1,6 @@
 #include "analyse/application/acceptance.h"
 
+#include "analyse/application/application_times.h"
 #include "base/mem.h"
 
 const char *client_owner(const struct application_client *c)
@@ -15,13 +16,16 @@ bool client_is_called(const struct application_client *c, const char *name)
 }
 
 /* A garbled run.json may lack either text. */
-static bool acceptance_fits(const struct accepted_finding *x,
+static bool acceptance_fits(const struct plan *plan, const struct accepted_finding *x,
 			    const struct application_client *c,
 			    const struct client_problem *p)
 {
 	return x->kind && x->service &&
 	       strcmp(x->kind, problem_kind_name(p->kind)) == 0 &&
-	       client_is_called(c, x->service);
+	       (client_is_called(c, x->service) ||
+		(plan_program(plan, x->service) &&
+		 !program_is_service(plan_program(plan, x->service)) &&
+		 client_may_run_in(c, x->service)));
 }
 
 const struct accepted_finding *problem_acceptance(const struct findings *f,
@@ -31,7 +35,7 @@ const struct accepted_finding *problem_acceptance(const struct findings *f,
 	const struct plan *plan = &f->run->header.plan;
 
 	for (size_t i = 0; i < plan->n_accepted; i++)
-		if (acceptance_fits(&plan->accepted[i], c, p))
+		if (acceptance_fits(plan, &plan->accepted[i], c, p))
 			return &plan->accepted[i];
 	return NULL;
 }
@@ -115,7 +119,8 @@ static enum acceptance_state acceptance_judge(const struct findings *f,
 	for (struct subject s = {0}; subject_next_client(f, &s);) {
 		is_known |= client_is_called(s.client, x->service);
 		for (size_t i = 0; i < s.client->n_problems; i++)
-			if (acceptance_fits(x, s.client, &s.client->problems[i]))
+			if (acceptance_fits(&f->run->header.plan, x, s.client,
+					    &s.client->problems[i]))
 				return ACCEPTANCE_FOUND;
 	}
 	if (!is_known)

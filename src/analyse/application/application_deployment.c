@@ -11,18 +11,18 @@ const struct action_finding *deployment_around(const struct findings *f,
 	return NULL;
 }
 
-static bool stop_has_killed(const struct findings *f, const struct action_finding *stop,
-			    const struct application_client *c)
+/* When the stop killed the client's process; NEVER: it did not. */
+static int64_t stop_killed_ns(const struct findings *f, const struct action_finding *stop,
+			      const struct application_client *c)
 {
 	const struct timeline *t = &f->run->timeline;
 
-	for (size_t i = 0; c->program && i < t->len && t->at[i].at_ns <= stop->done_ns;
-	     i++)
+	for (size_t i = 0; i < t->len && t->at[i].at_ns <= stop->done_ns; i++)
 		if (t->at[i].at_ns >= stop->requested_ns && t->at[i].name &&
-		    strcmp(t->at[i].name, c->program) == 0 &&
-		    fact_id(&t->at[i].fact) == FACT_STOP_IGNORED)
-			return true;
-	return ids_has(&stop->killed, c->service);
+		    fact_id(&t->at[i].fact) == FACT_STOP_IGNORED &&
+		    client_ended_with(c, t->at[i].name, t->at[i].at_ns))
+			return t->at[i].at_ns;
+	return ids_has(&stop->killed, c->service) ? stop->effective_ns : NEVER;
 }
 
 /* A process is named once, by its first client. */
@@ -41,10 +41,17 @@ static void application_judge_stop(const struct findings *f, struct application 
 {
 	for (size_t i = 0; i < a->n_clients; i++) {
 		struct application_client *c = &a->clients[i];
+		int64_t killed_ns = c->seen ? stop_killed_ns(f, stop, c) : NEVER;
 
-		if (c->seen && stop_has_killed(f, stop, c) && !process_is_warned(a, c))
-			client_add_problem(c, PROBLEM_IGNORES_SIGTERM, 0,
-					   MESSAGE_PLAIN(DEPLOY_IGNORED))
+		/* A grace period is whole seconds, and the kill takes a moment more. */
+		if (killed_ns != NEVER && !process_is_warned(a, c))
+			client_add_problem(
+				c, PROBLEM_IGNORES_SIGTERM, 0,
+				MESSAGE(DEPLOY_IGNORED,
+					message_units("%lld s",
+						      (long long)((killed_ns -
+								   stop->requested_ns) /
+								  NS_PER_S))))
 				->is_risk = true;
 	}
 }

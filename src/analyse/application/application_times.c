@@ -20,11 +20,42 @@ struct span node_absence_at(const struct findings *f, int32_t node, int64_t at_n
 
 /* ---- the process of a client ---- */
 
-const struct program_finding *client_program(const struct findings *f,
-					     const struct application_client *c)
+/* How far apart the end of a process and that of its connections may be seen. */
+#define SAME_END_NS (2 * NS_PER_S)
+
+static bool client_lacks_program(const struct application_client *c)
 {
-	for (size_t i = 0; c->program && i < f->run->header.plan.n_programs; i++)
-		if (strcmp(f->programs[i].plan->name, c->program) == 0)
+	return c->seen && !c->seen->service && !c->seen->address && !c->program;
+}
+
+bool client_may_run_in(const struct application_client *c, const char *program)
+{
+	return c->program ? strcmp(c->program, program) == 0 : client_lacks_program(c);
+}
+
+bool client_ended_with(const struct application_client *c, const char *program,
+		       int64_t at_ns)
+{
+	if (!client_lacks_program(c))
+		return client_may_run_in(c, program);
+	for (size_t i = 0; i < c->seen->n_connections; i++) {
+		int64_t closed_ns = c->seen->connections[i].closed_ns;
+
+		if (closed_ns > at_ns - SAME_END_NS && closed_ns < at_ns + SAME_END_NS)
+			return true;
+	}
+	return false;
+}
+
+/* The programs that it may run in. `after` NULL: the first. NULL: there is no more. */
+static const struct program_finding *client_next_program(
+	const struct findings *f, const struct application_client *c,
+	const struct program_finding *after)
+{
+	for (size_t i = after ? (size_t)(after - f->programs) + 1 : 0;
+	     f->programs && i < f->run->header.plan.n_programs; i++)
+		if ((c->program || !program_is_service(f->programs[i].plan)) &&
+		    client_may_run_in(c, f->programs[i].plan->name))
 			return &f->programs[i];
 	return NULL;
 }
@@ -32,7 +63,6 @@ const struct program_finding *client_program(const struct findings *f,
 int64_t client_next_touched_ns(const struct findings *f,
 			       const struct application_client *c, int64_t after_ns)
 {
-	const struct program_finding *p = client_program(f, c);
 	int64_t next = f->end_ns;
 
 	for (size_t i = 0; c->service != NO_NODE && i < f->n_actions; i++)
@@ -40,33 +70,34 @@ int64_t client_next_touched_ns(const struct findings *f,
 		    f->actions[i].requested_ns != NEVER &&
 		    f->actions[i].requested_ns > after_ns)
 			next = ns_min(next, f->actions[i].requested_ns);
-	for (size_t i = 1; p && i < p->n_spans; i++)
-		if (p->spans[i].from_ns > after_ns &&
-		    p->spans[i].state != PROGRAM_HAS_FINISHED &&
-		    p->spans[i].state != PROGRAM_HAS_EXITED)
-			next = ns_min(next, p->spans[i].from_ns);
+	for (const struct program_finding *p = NULL; (p = client_next_program(f, c, p));)
+		for (size_t i = 1; i < p->n_spans; i++)
+			if (p->spans[i].from_ns > after_ns &&
+			    p->spans[i].state != PROGRAM_HAS_FINISHED &&
+			    p->spans[i].state != PROGRAM_HAS_EXITED)
+				next = ns_min(next, p->spans[i].from_ns);
 	return next;
 }
 
 int64_t client_restarted_ns(const struct findings *f, const struct application_client *c)
 {
-	const struct program_finding *p = client_program(f, c);
 	int64_t last = NEVER;
 
 	for (size_t i = 0; c->service != NO_NODE && i < f->n_actions; i++)
 		if (ids_has(&f->actions[i].nodes, c->service) && !f->actions[i].failed &&
 		    f->actions[i].traits & ACTION_STARTS)
 			last = f->actions[i].requested_ns;
-	for (size_t i = 1; p && i < p->n_spans; i++)
-		if (p->spans[i].state == PROGRAM_RUNS &&
-		    p->spans[i - 1].state != PROGRAM_IS_PAUSED)
-			last = p->spans[i].from_ns;
+	for (const struct program_finding *p = NULL; (p = client_next_program(f, c, p));)
+		for (size_t i = 1; i < p->n_spans; i++)
+			if (p->spans[i].state == PROGRAM_RUNS &&
+			    p->spans[i - 1].state != PROGRAM_IS_PAUSED)
+				last = ns_max(last, p->spans[i].from_ns);
 	return last;
 }
 
 int64_t client_started_ns(const struct findings *f, const struct application_client *c)
 {
-	const struct program_finding *p = client_program(f, c);
+	const struct program_finding *p = client_next_program(f, c, NULL);
 	const struct timeline *t = &f->run->timeline;
 	int64_t connected_ns = c->seen->connections[0].opened_ns, at = 0;
 
@@ -82,7 +113,7 @@ int64_t client_started_ns(const struct findings *f, const struct application_cli
 bool exit_is_of_client(const struct exit_finding *x, const struct application_client *c)
 {
 	if (x->program)
-		return c->program && strcmp(x->program, c->program) == 0;
+		return client_ended_with(c, x->program, x->at_ns);
 	return x->node == c->service;
 }
 
@@ -101,14 +132,16 @@ int64_t client_finished_ns(const struct findings *f, const struct application_cl
 			   struct span s)
 {
 	const struct exit_finding *x = client_exit_in(f, c, s);
-	const struct program_finding *p = client_program(f, c);
 
 	if (x && x->exit_code == 0)
 		return x->at_ns;
-	for (size_t i = 0; p && i < p->n_spans; i++)
-		if (p->spans[i].state == PROGRAM_HAS_FINISHED &&
-		    p->spans[i].from_ns >= s.from_ns && p->spans[i].from_ns <= s.to_ns)
-			return p->spans[i].from_ns;
+	for (const struct program_finding *p = NULL; (p = client_next_program(f, c, p));)
+		for (size_t i = 0; i < p->n_spans; i++)
+			if (p->spans[i].state == PROGRAM_HAS_FINISHED &&
+			    p->spans[i].from_ns >= s.from_ns &&
+			    p->spans[i].from_ns <= s.to_ns &&
+			    client_ended_with(c, p->plan->name, p->spans[i].from_ns))
+				return p->spans[i].from_ns;
 	return NEVER;
 }
 

@@ -13,8 +13,11 @@
 /* The node's time without an answer that includes the instant; empty: it was up. */
 struct span node_absence_at(const struct findings *f, int32_t node, int64_t at_ns);
 
-const struct program_finding *client_program(const struct findings *f,
-					     const struct application_client *c);
+/* May it run in the program of this name? Where the system does not tell the programs of this machine apart, each one fits. */
+bool client_may_run_in(const struct application_client *c, const char *program);
+/* The same for a program that ended then: a client whose program is unknown must have lost a connection with it. */
+bool client_ended_with(const struct application_client *c, const char *program,
+		       int64_t at_ns);
 
 /* When kchaos next stopped, paused or started its process; the end of the phases if it did not. */
 int64_t client_next_touched_ns(const struct findings *f,
