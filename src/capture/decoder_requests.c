@@ -357,7 +357,7 @@ static const struct request_type request_types[] = {
 	{CAPTURED_SHARE_FETCH, 1, 2, 0, share_read_request, NULL, true},
 	{CAPTURED_SHARE_ACKNOWLEDGE, 1, 2, 0, share_read_request,
 	 share_acknowledge_read_response, true},
-	{CAPTURED_STREAMS_HEARTBEAT, 0, 0, 0, member_read_request,
+	{CAPTURED_STREAMS_HEARTBEAT, 0, 1, 0, member_read_request,
 	 heartbeat_read_response, false},
 };
 _Static_assert(ARRAY_LEN(request_types) <= 32, "a bit for each");
