@@ -122,6 +122,7 @@
 	X(APP_BUFFERED_NO_IDS, "which only ids can show (--arrives topic:NAME)", "что покажут только идентификаторы (--arrives topic:NAME)") \
 	X(APP_BUFFERED_NOT_KILLED, "and the application was not killed in that state", "а в этом состоянии приложение не завершали") \
 	X(APP_CRASH, "crash at an error of Kafka: {0}", "падение при ошибке Kafka: {0}") \
+	X(APP_NO_BROKER_REACHED, "it had reached no broker", "она не подключилась ни к одному брокеру") \
 	X(APP_NEVER_CONNECTED, "{0} never reached the cluster: it tried {1}, but the brokers were at {2}", \
 	  "программа {0} не подключилась к кластеру: она обращалась к {1}, а адреса брокеров — {2}") \
 	X(APP_CRASH_DURING, "crash during a fault: {0}", "падение во время отказа: {0}") \

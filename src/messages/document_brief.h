@@ -106,6 +106,8 @@
 	  "пакет для партиции вмещает не больше указанного числа байт") \
 	X(B_JOINED_BATCHES, "a partition's batch holds that many bytes (kchaos joins batches)", \
 	  "пакет для партиции вмещает указанное число байт (kchaos объединяет пакеты)") \
+	X(B_ITS_INTACT, "All {0} acknowledged {0:record is|records are} there, once and in order.", \
+	  "Все подтверждённые записи ({0}) на месте, по порядку и без дубликатов.") \
 	X(B_INTACT, "All {0} acknowledged {0:record|records} of {1} {0:is|are} there, once and in order.", \
 	  "Все подтверждённые записи {1} ({0}) на месте, по порядку и без дубликатов.") \
 	X(B_TOTALS, "In all, {0}, which kchaos did not check: a write that timed out may still arrive, duplicating its retry.", \

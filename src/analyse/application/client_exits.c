@@ -168,7 +168,7 @@ static void client_add_exit(const struct findings *f, struct application_client 
 	struct client_problem *p;
 
 	if (row->holds == exit_is_of_wrong_address)
-		message_append(&m, "; ", exit_unconnected(f, end));
+		message_append(&m, "; ", MESSAGE_PLAIN(APP_NO_BROKER_REACHED));
 	else if (end->cause)
 		message_append(&m, "; ", MESSAGE(EXIT_CAUSE, end->cause));
 	if (exit_is_early(&x) && exit_mentions_kafka(end) &&

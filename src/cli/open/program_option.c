@@ -49,10 +49,13 @@ static bool compose_may_create(const struct compose *c, const char *topic)
 
 static bool compose_creates_no_topic_by_use(const struct compose *c)
 {
-	for (size_t i = 0; c && i < c->n_services; i++)
-		if (text_list_has(&c->services[i].spec.env,
-				  "KAFKA_AUTO_CREATE_TOPICS_ENABLE=false"))
+	for (size_t i = 0; c && i < c->n_services; i++) {
+		const char *value = service_env(&c->services[i],
+						"KAFKA_AUTO_CREATE_TOPICS_ENABLE", NULL);
+
+		if (value && strcmp(value, "false") == 0)
 			return true;
+	}
 	return false;
 }
 

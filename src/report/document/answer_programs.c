@@ -184,7 +184,7 @@ enum progress_kind {
 	PROGRESS_KINDS
 };
 
-struct progress {
+struct step_progress {
 	enum progress_kind kind;
 	/* In full; empty: there was none. */
 	struct span stall;
@@ -230,8 +230,8 @@ static bool stall_began_before(const struct findings *f, const struct subject *x
 }
 
 /* The offsets of the last second may not have been asked for yet. */
-static struct progress progress_of(const struct findings *f, const struct subject *x,
-				   struct span s)
+static struct step_progress progress_of(const struct findings *f, const struct subject *x,
+					struct span s)
 {
 	const struct span end = {s.to_ns - 2 * NS_PER_S, s.to_ns - NS_PER_S};
 	struct subject_outage last = subject_outage_within(f, x, end);
@@ -240,28 +240,31 @@ static struct progress progress_of(const struct findings *f, const struct subjec
 	struct span part = subject_outage_span(&pause), whole;
 
 	if (unended.is_open && unended.from_ns >= s.from_ns &&
-	    unended.from_ns + stall_threshold_ns(x->watch) / 2 < s.to_ns)
-		return (struct progress){PROGRESS_ENDED, subject_outage_span(&unended)};
+	    (unended.from_ns + stall_threshold_ns(x->watch) / 2 < s.to_ns ||
+	     s.to_ns >= f->end_ns))
+		return (struct step_progress){PROGRESS_ENDED,
+					      subject_outage_span(&unended)};
 	if (!pause.ns)
-		return (struct progress){.kind = progress_without_stall(f, x, s, end)};
+		return (struct step_progress){
+			.kind = progress_without_stall(f, x, s, end)};
 	if (last.ns && watch_stalls_at(x->watch, s.to_ns)) {
 		const struct outage *o = subject_stall_in(f, x, end);
 
-		return (struct progress){stall_began_before(f, x, end, s)
-						 ? PROGRESS_STILL_STOPPED
-					 : o && o->open ? PROGRESS_ENDED
-							: PROGRESS_STOPPED,
-					 o ? outage_sure(o) : part};
+		return (struct step_progress){stall_began_before(f, x, end, s)
+						      ? PROGRESS_STILL_STOPPED
+					      : o && o->open ? PROGRESS_ENDED
+							     : PROGRESS_STOPPED,
+					      o ? outage_sure(o) : part};
 	}
 	if (last.is_partly_seen)
-		return (struct progress){PROGRESS_UNSEEN, part};
+		return (struct step_progress){PROGRESS_UNSEEN, part};
 	whole = watch_ended_stall(x->watch, part, s.to_ns);
-	return (struct progress){stall_began_before(f, x, part, s) ? PROGRESS_RESUMED
-								   : PROGRESS_PAUSED,
-				 span_ns(whole) ? whole : part};
+	return (struct step_progress){stall_began_before(f, x, part, s) ? PROGRESS_RESUMED
+									: PROGRESS_PAUSED,
+				      span_ns(whole) ? whole : part};
 }
 
-static bool progress_has_stopped(struct progress p)
+static bool progress_has_stopped(struct step_progress p)
 {
 	return p.kind >= PROGRESS_STOPPED && p.kind <= PROGRESS_ENDED;
 }
@@ -278,7 +281,7 @@ struct program_progress programs_progress(const struct writer *w, struct span s,
 	struct program_progress all = {0};
 
 	for (struct subject x = {0}; programs_next_subject(w, s, kinds, &x);) {
-		struct progress p = progress_of(w->f, &x, s);
+		struct step_progress p = progress_of(w->f, &x, s);
 
 		if (progress_has_stopped(p)) {
 			all.stopped++;
@@ -379,7 +382,7 @@ static struct message progress_add_why_stopped(struct writer *w,
 
 /* Only what was observed of its own partitions and programs. The step in which a stall began has its reason. */
 static struct message progress_add_why(struct writer *w, const struct answer_query *q,
-				       const struct subject *x, struct progress p,
+				       const struct subject *x, struct step_progress p,
 				       struct message m)
 {
 	const struct outage *stall = subject_stall_in(w->f, x, p.stall);
@@ -420,7 +423,7 @@ static void progress_say(struct writer *w, const struct answer_query *q,
 		[PROGRESS_IDLE] = {MSG_B_READS_IDLE, MSG_B_READS_IDLE},
 		[PROGRESS_KEPT_UP] = {MSG_B_READS_KEPT_UP, MSG_B_READS_KEPT_UP},
 	};
-	struct progress p = progress_of(w->f, x, q->s);
+	struct step_progress p = progress_of(w->f, x, q->s);
 	struct message m = MESSAGE_OF(
 		words[p.kind][x->kind == SUBJECT_GROUP], message_code(x->watch->name),
 		sentence_with_user_wait(w->f, p.stall,

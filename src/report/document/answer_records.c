@@ -168,6 +168,20 @@ static void answer_users_records(struct writer *w, const struct answer_query *q)
 					   : story_capture_total(w->f, &w->loaded->v));
 }
 
+bool question_names_owner(struct writer *w, const struct answer_query *q,
+			  struct message owner)
+{
+	return w_first_time(w, "owner %p %s", (const void *)q->question, owner.en);
+}
+
+static void records_say_intact(struct writer *w, const struct answer_query *q,
+			       uint64_t acked, struct message owner)
+{
+	w_say(w, w->is_verbose || !q->question || question_names_owner(w, q, owner)
+			 ? WORDED(w, MSG_R_INTACT, acked, owner)
+			 : MESSAGE(B_ITS_INTACT, acked));
+}
+
 void answer_reconciliation(struct writer *w, const struct answer_query *q)
 {
 	struct message_list intact = {0};
@@ -196,7 +210,7 @@ void answer_reconciliation(struct writer *w, const struct answer_query *q)
 			w_say_all(w, sentences_of(sentence_transactions(w->f, x)));
 	}
 	if (intact.len)
-		w_say(w, WORDED(w, MSG_R_INTACT, acked, own_clients_text(&intact)));
+		records_say_intact(w, q, acked, own_clients_text(&intact));
 	answer_users_records(w, q);
 	if (q->question && !question_is_of_load_test(w, q))
 		programs_say_totals(w);

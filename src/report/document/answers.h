@@ -151,6 +151,9 @@ bool question_is_of_load_test(const struct writer *w, const struct answer_query 
 bool question_means_lost_data(const struct writer *w, const struct answer_query *q);
 /* See records_owner(): of those that records_verdict() judges. */
 struct message question_owner(struct writer *w, const struct answer_query *q);
+/* Notes that the answer names whose records it means. false: it has done so before. */
+bool question_names_owner(struct writer *w, const struct answer_query *q,
+			  struct message owner);
 /* What is to be said of the records of one producer; with `all`, also what is not wrong. */
 struct sentences story_reconciliation(const struct findings *f, const struct subject *s,
 				      bool all);

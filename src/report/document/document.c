@@ -34,6 +34,7 @@ static int write_fresh(const struct report_request *t, enum medium medium,
 {
 	struct figure_shelf shelf = {medium, t->file, 0, e};
 
+	tree->styles_messages = true;
 	if (t->write_body)
 		t->write_body(t, tree);
 	for (size_t i = 0; shelf.rc == 0 && !t->write_body && i < t->len; i++) {

@@ -212,8 +212,7 @@ static void setup_write_main_clients(struct writer *w)
 
 	HEAD(w, MSG_T_CLIENT, MSG_T_DOES);
 	for (size_t i = 0; i < w->plan->n_workloads; i++)
-		if (workload_is_main(w, i) ||
-		    workload_stands_in(w, i, (struct span){0})) {
+		if (workload_is_main(w, i)) {
 			w_table_row(w, VALUES(w_client(w, i),
 					      workload_text(&w->plan->workloads[i])));
 			n++;

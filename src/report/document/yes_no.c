@@ -120,6 +120,8 @@ static void answer_if_sound(struct writer *w, const struct answer_query *q,
 	    (question_has_answer(q, ANSWER_RECONCILIATION) ||
 	     !question_has_answer(q, ANSWER_REPLICAS)))
 		word = word == MSG_ANSWER_YES ? MSG_ANSWER_YES_FOR : MSG_ANSWER_NOT_AMONG;
+	if (word == MSG_ANSWER_YES_FOR || word == MSG_ANSWER_NOT_AMONG)
+		(void)question_names_owner(w, q, question_owner(w, q));
 	w_say(w, MESSAGE_OF(word, question_owner(w, q)));
 }
 

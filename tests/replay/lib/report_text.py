@@ -9,6 +9,8 @@ from pathlib import Path
 QUOTES = {"pre", "code", "samp"}
 BLOCKS = {"p", "li", "td", "th", "dt", "dd", "div", "summary", "caption", "br", "span", "small", "a", "i", "text",
           "tspan", "title", "button", "h1", "h2", "h3", "h4"}
+# Of a long line, reports quote this many characters of each end.
+QUOTED_END = 110
 READ_OUT = {"title", "aria-label", "placeholder", "alt"}
 # Enough for pages that kchaos writes, and several times as fast as html.parser.
 TOKEN = re.compile(r'<(script|style)\b.*?</\1>|<![^>]*>|<(/?)(\w+)([^>"]*(?:"[^"]*"[^>"]*)*)>|([^<]+)', re.DOTALL)
@@ -102,8 +104,10 @@ def own_names(run, described, results):
     for path in Path(run).glob("events.jsonl"):
         names |= set(re.findall(r'"event":"arrival".*?"text":"([^"]*)', path.read_text(encoding="utf-8")))
     for path in Path(run).glob("logs/*.program.log"):
-        lines = (line.split(" ", 2)[-1].strip() for line in path.read_text(encoding="utf-8", errors="replace").splitlines())
-        names |= set({re.sub(r"\d+", "", line): line for line in reversed(list(lines)) if "Error" in line}.values())
+        lines = [line.split(" ", 2)[-1].strip() for line in path.read_text(encoding="utf-8", errors="replace").splitlines()]
+        names |= set({re.sub(r"\d+", "", line): line for line in reversed(lines) if "Error" in line}.values())
+        long_errors = [line for line in lines if len(line) > 2 * QUOTED_END and "error" in line.lower()]
+        names |= {part for line in long_errors for part in (line[:QUOTED_END], line[-QUOTED_END:], *re.findall(r"\bFailed\b", line))}
     for path in Path(run).glob("load.jsonl"):
         names |= set(re.findall(r'"fatal: ([^";]*)', path.read_text(encoding="utf-8")))
     return sorted(filter(None, names), key=len, reverse=True)

@@ -169,10 +169,11 @@ TEST(a_container_is_made_in_its_first_network_and_plugged_into_the_others)
 		fake_engine_request(f, 0),
 		"POST /v1.41/containers/create?name=k%201 {\"Image\":\"img:1\","
 		"\"Env\":[\"A=b\"],\"Labels\":{\"l\":\"\"},"
-		"\"ExposedPorts\":{\"9092/tcp\":{},\"9093/tcp\":{}},"
+		"\"StopTimeout\":10,\"ExposedPorts\":{\"9092/tcp\":{},\"9093/tcp\":{}},"
 		"\"HostConfig\":{\"NetworkMode\":\"n1\",\"PortBindings\":{\"9092/tcp\":[{"
 		"\"HostIp\":\"127.0.0.1\",\"HostPort\":\"29092\"}]},"
-		"\"Mounts\":[{\"Type\":\"volume\",\"Source\":\"data\",\"Target\":\"/d\"}]},"
+		"\"Mounts\":[{\"Type\":\"volume\",\"Source\":\"data\",\"Target\":\"/d\"}],"
+		"\"LogConfig\":{\"Type\":\"json-file\"},\"Init\":false},"
 		"\"NetworkingConfig\":{\"EndpointsConfig\":{\"n1\":{\"Aliases\":["
 		"\"kafka1\"]}}}}");
 	ck_assert_str_eq(fake_engine_request(f, 1),
