@@ -44,6 +44,11 @@ bool question_means_all(const struct writer *w, const struct answer_query *q,
 /* Each is called once for all answers of its kind in a question. */
 typedef void answer_fn(struct writer *w, const struct answer_query *q);
 
+/* outage_words.c */
+enum msg_id outage_effect(const struct window *x, bool is_partial);
+/* In order of time: the first stage, the main one, and those that took a quarter of the time. */
+struct message outage_in_plain_words(struct writer *w, const struct window *x);
+
 /* answer_outage.c */
 answer_fn answer_outage;
 /* That of the summary; if it is a workload's, with its reason, unless an answer had it. */
