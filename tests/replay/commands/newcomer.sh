@@ -70,7 +70,7 @@ sed 's/[$]{KAFKA[0-9]_PORT:-\([0-9]*\)}/\1/; s/"127.0.0.1:/"/' compose.yaml >fix
 check "an address that the cluster lacks is named" says 'localhost:9092.*K251' validate homework --compose fixed.yaml "${scripts[@]}"
 check "ports on all addresses are no news" test -z "$(grep K309 said)"
 check "but with --verbose" says K309 validate -v homework --compose fixed.yaml
-sends_to() { echo "KafkaProducer(bootstrap_servers='$1')" >to.py; }
+sends_to() { echo "KafkaProducer(bootstrap_servers='$1').send('ticks', b'x')" >to.py; }
 for ports in 39101,39102,39103 29192,29292,29392; do
 	sends_to "localhost:${ports//,/,localhost:}"
 	"$KCHAOS" init -q "to-$ports" --template homework --program "python3 to.py"

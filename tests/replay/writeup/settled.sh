@@ -40,4 +40,4 @@ check "the step of a maintenance has the outage that kchaos' clients did not see
 	grep -qE "^kchaos' clients .* In the whole cluster: 3 partitions of orders offline" "$work/md"
 
 write_up unknown-port
-check "kchaos' clients do not answer for a script that never wrote" has 'Phases 4' '^No topic of your programs got a record'
+check "kchaos' clients do not answer for a script that never wrote" grep -q "^No topic of your programs got a record in this run. kchaos' clients" "$work/md"
