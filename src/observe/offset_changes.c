@@ -245,6 +245,18 @@ static void knowledge_renew(struct knowledge *k, int64_t asked_ns)
 	k->was_closed = false;
 }
 
+static bool knowledge_is_recent(const struct knowledge *k, int64_t now_ns)
+{
+	return k->until_ns != NEVER && now_ns - k->until_ns <= OFFSETS_BLIND_NS;
+}
+
+/* Nothing can change at the moment. That does not mend a gap before it. */
+static void knowledge_close(struct knowledge *k, int64_t now_ns)
+{
+	if (knowledge_is_recent(k, now_ns))
+		*k = (struct knowledge){ns_max(k->until_ns, now_ns), true};
+}
+
 /* Partitions that were closed get an event of their own. */
 static void changes_topic_ends(const struct offset_changes *c, struct reported_topic *t,
 			       const struct offset_topic *ends, struct query_time at)
@@ -256,10 +268,14 @@ static void changes_topic_ends(const struct offset_changes *c, struct reported_t
 		const struct offset_row *row = &ends->rows[i];
 		struct reported_partition *p;
 
-		if (row->error || row->offset < 0 ||
-		    (size_t)row->partition >= t->n_partitions)
+		if ((size_t)row->partition >= t->n_partitions)
 			continue;
 		p = &t->partitions[row->partition];
+		/* A new leader answers so until it has committed something. */
+		if (row->error == KERR_OFFSET_NOT_AVAILABLE)
+			knowledge_close(&p->known, at.asked_ns);
+		if (row->error || row->offset < 0)
+			continue;
 		if (row->offset != p->end)
 			offsets_event_add(&ev[p->known.was_closed], row->partition,
 					  row->offset, &p->known);
@@ -490,10 +506,10 @@ static bool partition_is_closed(const struct view *view, const struct partition_
 static bool knowledge_is_fresh(struct knowledge *k, const struct view *view,
 			       const struct partition_view *p, int64_t now_ns)
 {
-	if (k->until_ns == NEVER || now_ns - k->until_ns > OFFSETS_BLIND_NS)
+	if (!knowledge_is_recent(k, now_ns))
 		return false;
 	if (partition_is_closed(view, p))
-		*k = (struct knowledge){now_ns, true};
+		knowledge_close(k, now_ns);
 	return true;
 }
 

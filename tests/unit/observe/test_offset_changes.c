@@ -107,6 +107,26 @@ TEST(a_partition_whose_leader_is_dead_cannot_change)
 	ck_assert(last()->up);
 }
 
+/* With too few replicas in sync, it stays so for the whole outage. */
+TEST(a_new_leader_that_has_committed_nothing_is_observed)
+{
+	struct offset_topic t = {
+		(char[]){"payments"},
+		&(struct offset_row){.error = KERR_OFFSET_NOT_AVAILABLE, .offset = -1},
+		1};
+	size_t before = told.len;
+
+	for (int64_t ms = 1250; ms <= 9000; ms += 250) {
+		offset_changes_ends(changes, &(struct offset_view){&t, 1},
+				    (struct query_time){at_ms(ms), at_ms(ms)});
+		review_until(ms, ms);
+	}
+	ck_assert_uint_eq(told.len, before);
+	answer(9100, NULL, 12);
+	ck_assert_int_eq(last()->unsure_ns, at_ms(100));
+	ck_assert(last()->up);
+}
+
 static void share_answer(int64_t ms, struct share_offset_row row)
 {
 	struct share_offset_topic t = {(char[]){"payments"}, &row, 1};
