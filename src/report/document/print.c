@@ -14,7 +14,7 @@ static const char print_style[] =
 	"h2 { font-size: 13pt; margin: 12pt 0 4pt; border-bottom: .5pt solid #888 }\n"
 	"h3 { font-size: 10.5pt; margin: 10pt 0 3pt }\n"
 	"h1, h2, h3, h2 + pre { break-after: avoid }\n"
-	"p + pre, p + table { break-before: avoid }\n"
+	"p + pre, p + table, p + p:has(img) { break-before: avoid }\n"
 	"p, ul { margin: 4pt 0 }\n"
 	"ul { padding-left: 14pt }\n"
 	"li { margin: 2pt 0 }\n"

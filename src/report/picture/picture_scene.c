@@ -329,7 +329,13 @@ static bool fault_follows_within(const struct findings *f, struct span s)
 	return false;
 }
 
-/* An outage counts from the last success, so it begins before its fault. Until that fault, the earlier state is shown. */
+static bool look_counts_from_success(enum bar_look look)
+{
+	return look == LOOK_IDLE || (look > LOOK_NAMED && look < LOOK_LAST_KNOWN);
+}
+
+/* An outage, or a time without records, counts from the last success, so it begins before its fault. Until that fault, the
+ * earlier state is shown. */
 static struct legend_key witness_state_at(const struct witness *w,
 					  const struct findings *f, int64_t at_ns)
 {
@@ -339,7 +345,7 @@ static struct legend_key witness_state_at(const struct witness *w,
 		b++;
 	if (b == end || b->from_ns > at_ns)
 		return (struct legend_key){LOOK_UNKNOWN, MSG_STATE_NOT_OBSERVED};
-	while (b > w->row.bars && b->look > LOOK_NAMED && b->look < LOOK_LAST_KNOWN &&
+	while (b > w->row.bars && look_counts_from_success(b->look) &&
 	       fault_follows_within(
 		       f, (struct span){at_ns,
 					ns_min(b->to_ns, b->from_ns + w->patience_ns)}))
