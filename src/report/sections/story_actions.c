@@ -166,7 +166,7 @@ static int64_t story_late_stop_ns(const struct findings *f,
 	if (action_effect(a->kind) != ACTION_TAKES_DOWN || a->effective_ns == NEVER ||
 	    action_type_find(a->kind)->is_chain)
 		return NEVER;
-	for (size_t i = 0; i < f->n_node_spans; i++) {
+	for (size_t i = 0; a->is_aimed && i < f->n_node_spans; i++) {
 		const struct node_span *s = &f->node_spans[i];
 
 		if (s->state == NODE_STOPPED && s->to_ns > a->requested_ns &&
@@ -362,7 +362,7 @@ static struct message story_client_proof(const char *proof)
 	return m;
 }
 
-/* When the action ended the node's time as a stopped one. */
+/* When the action ended the node's time as a stopped one. `heal` names no nodes, so it is told once, at its end. */
 static int64_t story_start_ns(const struct findings *f, const struct action_finding *a,
 			      int32_t id)
 {
@@ -422,7 +422,8 @@ static void story_add_action(struct story *s, const struct findings *f,
 			->failed = a;
 		return;
 	}
-	if (action_effect(a->kind) == ACTION_BRINGS_BACK && action_is_late(a)) {
+	if (action_effect(a->kind) == ACTION_BRINGS_BACK && action_is_late(a) &&
+	    a->nodes.len) {
 		story_add_late_starts(s, f, a);
 		return;
 	}
