@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "base/os.h"
 #include "base/spawn.h"
+#include "base/strbuf.h"
 
 #include <errno.h>
 #include <fcntl.h>
