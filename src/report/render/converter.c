@@ -198,7 +198,7 @@ static bool converter_is_complete(const struct converter *c, const char *output)
 	return n > 0 && strstr(tail, c->last_line);
 }
 
-struct conversion {
+struct converter_job {
 	const struct converter *converter;
 	const char *output;
 	struct clock clock;
@@ -209,7 +209,7 @@ struct conversion {
 /* Chrome on macOS may stay after it has written the file. */
 static bool conversion_is_over(void *arg)
 {
-	struct conversion *x = arg;
+	struct converter_job *x = arg;
 
 	if (x->complete_ns == NEVER && converter_is_complete(x->converter, x->output))
 		x->complete_ns = clock_now(&x->clock);
@@ -223,7 +223,7 @@ static bool converter_execute(const struct converter *c, const char *program,
 			      const char *dir, const char *output)
 {
 	struct strbuf script = STRBUF_INIT;
-	struct conversion x = {.converter = c, .output = output, .complete_ns = NEVER};
+	struct converter_job x = {.converter = c, .output = output, .complete_ns = NEVER};
 	struct child_result r;
 
 	strbuf_addstr(&script, "CDPATH= cd -- ");

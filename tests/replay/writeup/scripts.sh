@@ -6,7 +6,7 @@
 hand_in() { python3 "$top/tests/replay/writeup/hand_in.py" "$@"; }
 
 cd "$work" || exit 3
-unpack homework-scripts runs/homework
+unpack homework-steps runs/homework
 "$KCHAOS" analyse -q runs/homework >/dev/null
 for lang in en ru; do
 	check "-o homework.$lang.md writes Markdown" "$KCHAOS" report runs/homework --lang $lang -o "homework.$lang.md"
@@ -26,6 +26,7 @@ for lang in en ru; do
 done
 check "the Russian one is Russian" hand_in russian homework.ru.md runs/homework
 
+check "it names Kafka's own version, and the machine" grep -q '^\*\*Cluster:\*\* Kafka 4\.3\.1 on.*Machine:\*\* 2 CPUs (' homework.en.md
 logged=$(grep -c KafkaTimeoutError runs/homework/logs/producer.py.program.log)
 told=$(grep -o 'printed .KafkaTimeoutError. [0-9]*' homework.en.md | awk '{n += $3} END {print n}')
 check "the answers count all $logged errors of the script" test "$told" = "$logged"
@@ -34,7 +35,8 @@ check "the probes that stand in for the scripts are named only for their records
 	test "$(grep 'event-writer\|event-reader' homework.en.md | cut -c1-10)" = '**Yes, for'
 "$KCHAOS" report runs/homework -o page.HTML
 check "the page has them, too" grep -q "<li.*$logged with KafkaTimeoutError" page.HTML
-"$KCHAOS" report runs/homework --format short >screen
+unpack homework-scripts
+"$KCHAOS" report homework-scripts --format short >screen
 check "a script is running or prints errors, and is never available" grep -qE '^program producer.py +(─)+!+(─)+$' screen
 check "the screen shows the nodes that were down" grep -qE '^nodes down .*\|k1,k2' screen
 check "and the time without a controller" grep -qE '^controller .*\|none' screen
