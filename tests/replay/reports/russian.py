@@ -29,7 +29,7 @@ IDENTIFIER = re.compile(r"capture:r\d+|(?<!\w)--?[a-z][a-z-]*|\d+\.log\b|[\w-]*[
 SHAPES = ("ru.html", "ru.md", "ru.details", "ru.print")
 LOG_LINE = re.compile(r"логе[^:]*: «.*?»")
 # what the user has to type, a name that a picture has shortened, and a sign in the legend of a timeline
-QUOTED = re.compile(r"`[^`]*`|^[\w.-]+…[\w.-]+$|(?<=  )x(?= [а-я])|broker,controller|\bisr: full|(?<=ожидание условия )[a-z_]+: [\w-]*|--entity-type \w+")
+QUOTED = re.compile(r"`[^`]*`|[a-z0-9_.-]+…[a-z0-9_.-]+|(?<=  )x(?= [а-я])|broker,controller|\bisr: full|(?<=ожидание условия )[a-z_]+: [\w-]*|--entity-type \w+")
 # in advice: send(record).get(), except kafka.errors.KafkaError; and the request that an error answered: x2 (Fetch)
 CODE = re.compile(r"[A-Za-z][\w.]*\([^()а-я]*\)(\.\w+\(\))*|\bif (?=\()|\bnew (?=[A-Z])|\bawait (?=[a-z])|\b[a-z] =>|@Bean|\w+ = (?=[A-Z])|\bexcept (?=\w+\.)|\bx\d+ \([A-Z]\w+\)")
 AVOID = {r"\b[Рр]аздел(а|у|ом|е|ы|ов|ам|ами|ах)?\b": "партиция", r"[Пп]отребител": "консьюмер",
