@@ -615,7 +615,7 @@ class Expectation:
             "K959": lambda: any(not s.is_read for s in stages),
             "K960": lambda: any(not ids.is_drained or ids.has_old_backlog for ids in self.facts.ids.values()),
             "K970": self.may_miss_records,
-            "K974": lambda: is_open,
+            "K974": lambda: is_open or (self.kind == "exited" and not self.run.events("offsets")),
             "K975": lambda: self.lacks_service() or self.may_not_be_back(),
             "K978": lambda: is_open,
             "K979": lambda: self.run.events("phase", text="timeout"),
