@@ -164,24 +164,32 @@ static void search_add_setting(struct server_search *s, const char *key, size_t 
 	free(name);
 }
 
-static void search_add_settings(struct server_search *s)
+/* Of the name of a setting for bootstrap servers that begins here; 0: none does. */
+static size_t server_key_length(const char *at)
 {
 	static const char *const keys[] = {"bootstrap.server", "bootstrap_server",
 					   "bootstrap-server", "bootstrapserver",
 					   "broker.list",      "broker-list",
 					   "brokers"};
 
+	for (size_t i = 0; strchr("bB", *at) && i < ARRAY_LEN(keys); i++) {
+		size_t len = strlen(keys[i]);
+
+		if (strncasecmp(at, keys[i], len) == 0)
+			return len + (at[len] == 's' || at[len] == 'S');
+	}
+	return 0;
+}
+
+static void search_add_settings(struct server_search *s)
+{
 	for (const char *at = s->code; *at && s->values.len < 16 * (size_t)VALUE_CHARS;
-	     at++)
-		for (size_t i = 0;
-		     tolower((unsigned char)*at) == 'b' && i < ARRAY_LEN(keys); i++)
-			if (strncasecmp(at, keys[i], strlen(keys[i])) == 0)
-				search_add_setting(
-					s, at,
-					strlen(keys[i]) +
-						(tolower((unsigned char)
-								 at[strlen(keys[i])]) ==
-						 's'));
+	     at++) {
+		size_t len = server_key_length(at);
+
+		if (len)
+			search_add_setting(s, at, len);
+	}
 }
 
 /* The value that a name gets here: by an assignment, as a key, or as the default of an option. NULL: none. */

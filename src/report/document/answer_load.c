@@ -91,6 +91,13 @@ static void errors_say_received(struct writer *w, const struct answer_query *q)
 }
 
 /* Of the workloads that had a load, and no error. */
+static enum msg_id errors_words_of_none(const struct writer *w, uint64_t late)
+{
+	if (!late)
+		return MSG_R_NO_ERRORS;
+	return programs_may_write(w) ? MSG_R_RETRIED_ONLY : MSG_R_RETRIED;
+}
+
 static void errors_say_none(struct writer *w, const struct answer_query *q)
 {
 	struct error_share all[ERRORS_MOST];
@@ -116,11 +123,8 @@ static void errors_say_none(struct writer *w, const struct answer_query *q)
 	    (!late || programs_may_write(w) || !w_first_time(w, "retries")))
 		return;
 	if (who.len)
-		w_say(w, WORDED(w,
-				!late                   ? MSG_R_NO_ERRORS
-				: programs_may_write(w) ? MSG_R_RETRIED_ONLY
-							: MSG_R_RETRIED,
-				message_list_and(&who), late,
+		w_say(w, WORDED(w, errors_words_of_none(w, late), message_list_and(&who),
+				late,
 				has_resumed ? MESSAGE_PLAIN(R_UNTIL_RESUMED)
 					    : MESSAGE_EMPTY));
 }

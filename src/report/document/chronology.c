@@ -26,15 +26,21 @@ static bool bar_is_usual(const struct row_bar *b)
 		b->state != MSG_STATE_NOTHING_TO_READ);
 }
 
+static struct message chronology_row_name(const struct writer *w,
+					  const struct timeline_row *r,
+					  enum row_kind kind)
+{
+	if (kind == ROW_YOURS)
+		return message_text(message_pool_keep(timeline_row_label(r, w->lang)));
+	return message_text(r->name ? r->name : message_in(&r->what, w->lang));
+}
+
 /* What was so before the measurement is no change, but a workload's outage is always listed. */
 static void chronology_add_row(struct writer *w, struct timed_texts *all,
 			       enum row_kind kind, size_t index)
 {
 	struct timeline_row r = timeline_row_make(w->f, kind, index);
-	struct message who = message_text(
-		kind == ROW_YOURS ? message_pool_keep(timeline_row_label(&r, w->lang))
-		: r.name          ? r.name
-				  : message_in(&r.what, w->lang));
+	struct message who = chronology_row_name(w, &r, kind);
 	enum msg_id usual = kind == ROW_NODE    ? MSG_E_NODE_UP
 			    : kind == ROW_YOURS ? MSG_LANE_WORKS_AGAIN
 						: MSG_E_SERVED;

@@ -311,18 +311,25 @@ static void row_of_monitoring(struct timeline_row *r, const struct findings *f,
 			      MESSAGE_PLAIN(STATE_GAP));
 }
 
+static enum bar_look isr_look(const struct isr_step *x, struct setting_value least,
+			      bool is_frozen)
+{
+	if (x->stale)
+		return LOOK_UNKNOWN;
+	if (x->leaderless || (least.source && x->min_isr < least.value))
+		return LOOK_DOWN;
+	if (is_frozen)
+		return LOOK_LAST_KNOWN;
+	return x->in_sync < x->replicas ? LOOK_DEGRADED : LOOK_FINE;
+}
+
 /* Without an active controller no ISR can change: reports of that time show earlier decisions. */
 static void row_add_isr(struct timeline_row *r, const struct findings *f, struct span s,
 			const struct isr_step *x, struct setting_value least,
 			bool is_frozen)
 {
 	struct message text = message_number(x->min_isr);
-	enum bar_look look = x->stale ? LOOK_UNKNOWN
-			     : x->leaderless || (least.source && x->min_isr < least.value)
-				     ? LOOK_DOWN
-			     : is_frozen                ? LOOK_LAST_KNOWN
-			     : x->in_sync < x->replicas ? LOOK_DEGRADED
-							: LOOK_FINE;
+	enum bar_look look = isr_look(x, least, is_frozen);
 	struct row_bar *b;
 
 	if (x->leaderless)
