@@ -351,7 +351,9 @@ libraries = tests/data/applications/libraries.sh build/libraries $(1) >/dev/null
 tidy-tests: compile_commands.json       ## clang-tidy on the C files under tests/, but for the old ones
 	$(Q)$(call lint,c-tests,grep '\.c$$' | $(call analyse,tidy,$(TIDY) --header-filter='$$(printf '%s|' $$files)src/.*'))
 
-CPPCHECK := cppcheck --quiet --std=c11 --enable=warning,performance,portability --inline-suppr --error-exitcode=1 -Isrc
+# cppcheck 2.10 takes the colons of _Generic for those of a conditional. With -D alone, it would try no other #if.
+CPPCHECK := cppcheck --quiet --std=c11 --enable=warning,performance,portability --inline-suppr --error-exitcode=1 -Isrc \
+  '-D_Generic(...)=chosen' --max-configs=12
 cppcheck:
 	$(Q)echo $(ALLSRC) | $(call analyse,cppcheck,$(CPPCHECK))
 

@@ -15,7 +15,7 @@ static uint8_t *row(size_t i, uint32_t state)
 	uint8_t *at = table + HEAD + i * ROW;
 
 	put(at, ROW);
-	memcpy(at + 20, "\x23\x84\xc0\x01", 4);
+	memcpy(at + 20, (uint8_t[]){0x23, 0x84, 0xc0, 0x01}, 4);
 	put(at + 292, state);
 	return at;
 }
@@ -28,14 +28,14 @@ static void begin(void)
 	put(table, HEAD);
 	first = row(0, 4);
 	first[96] = 1;
-	memcpy(first + 112, "\x7f\x00\x00\x01", 4);
+	memcpy(first + 112, (uint8_t[]){127, 0, 0, 1}, 4);
 	put(first + 328, UINT32_MAX - 9);
 	put(first + 308, 91);
 	put(first + 332, 5000);
 	put(first + 336, 5701);
 	(void)row(1, 1);
 	row(2, 4)[96] = 2;
-	put(table + HEAD + 3 * ROW, HEAD);
+	put(table + sizeof(table) - HEAD, HEAD);
 }
 
 SUITE(.setup = begin);

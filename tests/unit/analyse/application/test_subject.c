@@ -114,6 +114,7 @@ LOOP_TEST(the_longest_outage_may_be_that_of_a_client_or_a_group, 2)
 	f.n_watches = 1;
 	ck_assert_int_eq(findings_longest_outage(&f, &who).ns, AT(_i ? 40 : 20));
 	name = subject_name(&f, &who);
+	f = (struct findings){0};
 	ck_assert_str_eq(name.en, _i ? "group orders" : "other");
 }
 
