@@ -87,7 +87,7 @@ static size_t code_value_length(const char *at)
 {
 	size_t n = 0;
 
-	for (int depth = 0; at[n] && n < VALUE_CHARS; n += code_token_length(at + n)) {
+	for (int depth = 0; n < VALUE_CHARS && at[n]; n += code_token_length(at + n)) {
 		bool is_in_list = at[n] == ',' && n &&
 				  isdigit((unsigned char)at[n - 1]) &&
 				  isalnum((unsigned char)at[n + 1]);

@@ -115,12 +115,13 @@ static void cover_left_out_services(const struct findings *f, struct coverage *c
 
 	for (size_t i = 0; i < h->topology.n_aux_services; i++) {
 		const struct node *n = &h->topology.aux_services[i];
+		struct coverage_item *x;
 
-		if (n->left_out && !plan_ignores(&h->plan, n->name))
-			coverage_leave_out(
-				coverage_add(c, COVERED_APPLICATION, n->name,
-					     MESSAGE(COVERED_SERVICE, n->name)),
-				MESSAGE_PLAIN(UNCHECKED_NOT_STARTED), MESSAGE_NONE);
+		if (!n->left_out || plan_ignores(&h->plan, n->name))
+			continue;
+		x = coverage_add(c, COVERED_APPLICATION, n->name,
+				 MESSAGE(COVERED_SERVICE, n->name));
+		coverage_leave_out(x, MESSAGE_PLAIN(UNCHECKED_NOT_STARTED), MESSAGE_NONE);
 	}
 }
 

@@ -311,8 +311,8 @@ static void row_of_monitoring(struct timeline_row *r, const struct findings *f,
 			      MESSAGE_PLAIN(STATE_GAP));
 }
 
-static enum bar_look isr_look(const struct isr_step *x, struct setting_value least,
-			      bool is_frozen)
+static enum bar_look isr_step_look(const struct isr_step *x, struct setting_value least,
+				   bool is_frozen)
 {
 	if (x->stale)
 		return LOOK_UNKNOWN;
@@ -329,7 +329,7 @@ static void row_add_isr(struct timeline_row *r, const struct findings *f, struct
 			bool is_frozen)
 {
 	struct message text = message_number(x->min_isr);
-	enum bar_look look = isr_look(x, least, is_frozen);
+	enum bar_look look = isr_step_look(x, least, is_frozen);
 	struct row_bar *b;
 
 	if (x->leaderless)
