@@ -365,6 +365,7 @@ static void drive(struct running_scenario *r, const char *journal)
 	event_queue_release(&r->queue);
 	node_labels_release(&r->node_labels);
 	client_waits_release(&r->client_waits);
+	action_progress_release(&r->actions);
 }
 
 struct scripted_result scripted_run(const struct script *s)
