@@ -91,7 +91,8 @@ def labels_and_names(run):
     labels |= set(re.findall(r"[·█▓▄▒░] ([a-z][a-z ]*?)(?=  |\)|$)", text, re.MULTILINE))
     labels |= set(re.findall(r"\b([A-Z]\w+):\s", described))
     pieces = {*page.texts, *markdown_texts(kept.report(run.name, "en.md"))}
-    names = own_names(run, described, kept.results(run.name)) + [os.path.basename(run), *header["environment"]]
+    machine = [x["text"] for key, x in header["environment"].items() if key == "cpu model"]
+    names = own_names(run, described, kept.results(run.name)) + [os.path.basename(run), *header["environment"], *machine]
     return ({without(names, label).strip() for label in labels},
             {name for piece in pieces if NAME.search(piece) for name in NAME.findall(FILE.sub(" ", without(names, piece)))})
 
