@@ -153,7 +153,7 @@ bool followed_find_quota_change(const struct followed *f, int64_t rate,
 	for (size_t i = 0; f->rules_before.has_quotas && !x->detail && i < after->len;
 	     i++) {
 		double limit = quota_produce_limit(&after->entries[i]);
-		char *owners = limit < (double)rate * LARGE_RECORD_BYTES
+		char *owners = limit < (double)rate * (double)LARGE_RECORD_BYTES
 				       ? quota_owners_text(&after->entries[i])
 				       : NULL;
 
