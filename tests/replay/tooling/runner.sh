@@ -97,10 +97,9 @@ printf '#!/bin/sh\necho "unit: 1 passed, 0 failed"\n' >build/release/unit
 printf '#!/bin/sh\ntimeout 60 sh -c "until [ -e loaded ]; do sleep 0.05; done" && touch replayed && echo "ok - met"\n' >tests/replay/some/one.sh
 chmod +x build/release/unit tests/replay/some/one.sh
 script after alone '[ -e replayed ] && echo "ok - alone"'
-script light '' '[ -e loaded ] && echo "ok - after the loaded cluster"'
-script loaded loaded 'sleep 0.3; touch loaded; echo "ok - loaded"'
+script loaded '' 'sleep 0.3; touch loaded; echo "ok - loaded"'
 sed -i 's/ all / test /' tests/live/parts.txt
-check "replays run beside a loaded cluster, but other clusters do not" ends 0 "5 passed, 0 failed, 0 skipped" test
+check "replays run beside a cluster, unless that needs the machine" ends 0 "4 passed, 0 failed, 0 skipped" test
 
 # ---- what has passed ----
 

@@ -174,8 +174,8 @@ def run_stages(stages: Stages, chosen: list[Part]) -> None:
         return [part for part in chosen if part.group in groups]
 
     def run_clusters(stage: list[Part]) -> None:
-        stages.run("one cluster at a time", [part for part in stage if part.is_alone or part.is_loaded], 1)
-        stages.run("side by side", [part for part in stage if not part.is_alone and not part.is_loaded], LANES)
+        stages.run("one cluster at a time", [part for part in stage if part.is_alone], 1)
+        stages.run("side by side", [part for part in stage if not part.is_alone], LANES)
 
     here = [part for part in chosen if part not in of("unit", "replay", "hosts")]
     beside_replays = [part for part in here if part.target == "test" and not part.is_alone]

@@ -75,7 +75,7 @@ def main() -> int:
     if arguments.list:
         signal.signal(signal.SIGPIPE, signal.SIG_DFL)
         for part in chosen:
-            print(part.seconds, "alone" if part.is_alone or part.is_loaded else "shared", part)
+            print(part.seconds, "alone" if part.is_alone else "shared", part)
         return 0
     if not any(map(is_long, arguments.what)):
         return lanes.run(chosen, lambda *_: None, str)

@@ -12,7 +12,7 @@ TABLE = Path("tests/live/parts.txt")
 # It has a target of its own, because it needs Chromium.
 BROWSER = Path("tests/replay/browser")
 TARGETS = ("replay", "test", "all", "soak")
-NEEDS = ("alone", "loaded", "apache")
+NEEDS = ("alone", "apache")
 
 
 class Mistake(Exception):
@@ -42,10 +42,6 @@ class Part:
     @property
     def is_alone(self) -> bool:
         return "alone" in self.needs
-
-    @property
-    def is_loaded(self) -> bool:
-        return "loaded" in self.needs
 
     @property
     def group(self) -> str:
