@@ -5,7 +5,7 @@ cluster:
 topics:
   fragile: {partitions: 1, replication: 3, config: {min.insync.replicas: 2}}
 workloads:
-  hasty: {produce: fragile, rate: 50/s, acks: 1, idempotent: false, late_after: 3s}
+  hasty: {produce: fragile, rate: 50/s, acks: 1, idempotent: false}
 phases:
   - name: steady
     for: 3s

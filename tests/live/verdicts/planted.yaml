@@ -5,7 +5,7 @@ cluster:
 topics:
   orders: {partitions: 1, replication: 3, config: {min.insync.replicas: 2}}
 workloads:
-  till: {produce: orders, rate: 100/s, acks: all, late_after: 3s}
+  till: {produce: orders, rate: 100/s, acks: all}
 phases:
   - name: steady
     for: 12s
