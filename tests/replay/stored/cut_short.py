@@ -32,8 +32,10 @@ NO_OUTAGE_OF = (r"{0} \([\w-]+\): none", r"{0} \([\w-]+\): [\d.]+ % of \d+ succe
 
 
 def words(text):
-    """Without markup, line breaks, and what the scenario expects."""
-    text = html.unescape(re.sub(r"<(script|style)\b.*?</\1>|</?[a-z][^>]*>", " ", text, flags=re.DOTALL) if "<html" in text[:200] else text)
+    """Without markup, line breaks, and what the scenario expects. No phrase goes on behind the end of a paragraph or a label."""
+    if "<html" in text[:200]:
+        text = re.sub(r"<(script|style)\b.*?</\1>|</?[a-z][^>]*>", " ", re.sub(r"</(p|li|ul|text|section)>|<(?=svg)", r"¶\g<0>", text), flags=re.DOTALL)
+    text = html.unescape(text)
     return re.sub(r"at (most|least) 0 |exactly 0 |lost: 0", "", " ".join(text.replace("`", "").split()))
 
 
@@ -110,7 +112,8 @@ def try_cut(name, at, is_killed):
 
 
 # Each of these went wrong once: the run, the seconds after its first phase began, and whether it is killed.
-CASES = (("crash", 21.9, True), ("crash", 1, False), ("planted-clients", 30, False), ("random-2023", 3.12, True))
+CASES = (("crash", 21.9, True), ("crash", 1, False), ("planted-clients", 30, False), ("random-2023", 3.12, True),
+         ("shop-bugs", 61.97, False))
 
 chance = random.Random(os.environ.get("SEED", "1"))
 fit = [run.name for run in kept.runs(also=[case[0] for case in CASES])
