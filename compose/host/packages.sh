@@ -259,6 +259,7 @@ group_writeup() {
 # What compiles against the C library of Alpine.
 group_musl() {
 	need musl-tools has musl-gcc
+	need busybox-static has busybox
 }
 
 # What converts the write-up and counts its pages, in the font that it asks for.

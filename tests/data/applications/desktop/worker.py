@@ -1,0 +1,15 @@
+"""Loses nothing. It dies of a record that is no text, which kchaos reports as a warning."""
+import os
+
+from confluent_kafka import Consumer, Producer
+
+servers = {"bootstrap.servers": os.environ["KCHAOS_BOOTSTRAP"]}
+producer = Producer({**servers, "enable.idempotence": True})
+consumer = Consumer({**servers, "group.id": "billing", "auto.offset.reset": "earliest", "enable.auto.commit": False})
+consumer.subscribe(["orders"])
+while True:
+    record = consumer.poll(0.1)
+    if record and not record.error():
+        producer.produce("invoices", record.value().decode())
+        producer.flush()
+        consumer.commit(record, asynchronous=False)
