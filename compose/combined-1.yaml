@@ -4,7 +4,7 @@ name: kchaos-1
 
 services:
   kafka1:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     hostname: kafka1
     # A node that a fault took down must stay down until the scenario starts it.
     restart: "no"

@@ -3,7 +3,7 @@
 name: kchaos-5
 
 x-node: &node
-  image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+  image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
   # A node that a fault took down must stay down until the scenario starts it.
   restart: "no"
   # Longer than a controlled shutdown takes while there is a quorum.

@@ -4,7 +4,7 @@
 name: kchaos-localhost
 
 x-node: &node
-  image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+  image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
   restart: "no"
   stop_grace_period: 30s
 

@@ -14,7 +14,7 @@ include:
 
 services:
   orders:
-    image: ${ORDERS_IMAGE:-${KAFKA_IMAGE:-apache/kafka:4.3.1}}
+    image: ${ORDERS_IMAGE:-${KAFKA_IMAGE:-apache/kafka:4.4.0}}
     restart: "no"
     # The service stops at once: it keeps nothing.
     stop_grace_period: 2s

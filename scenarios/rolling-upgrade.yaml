@@ -30,7 +30,7 @@ phases:
 
   - name: {en: upgrade, ru: обновление}
     do:
-      - rolling-restart: {node: all, image: "apache/kafka:4.3.1"}
+      - rolling-restart: {node: all, image: "apache/kafka:4.4.0"}
       - wait: {nodes: in-sync}
     until: {served: all, timeout: 300s}
     expect:

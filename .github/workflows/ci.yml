@@ -19,7 +19,7 @@ jobs:
       fail-fast: false
       matrix:
         image:
-          - apache/kafka:4.3.1
+          - apache/kafka:4.4.0
           - confluentinc/cp-kafka:8.0.0
     env:
       KAFKA_IMAGE: ${{ matrix.image }}

@@ -4,7 +4,7 @@ name: shop
 
 services:
   kafka:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     environment:
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller
@@ -16,7 +16,7 @@ services:
 
   # Shop.java. The Kafka image has Java and Kafka's client but no compiler, so it comes compiled.
   api:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     depends_on: [kafka]
     environment:
       BOOTSTRAP_SERVERS: kafka:9092
@@ -34,7 +34,7 @@ services:
 
   # Prints the orders.
   packing:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     depends_on: [kafka]
     environment:
       KAFKA_HEAP_OPTS: -Xmx96m -XX:TieredStopAtLevel=1

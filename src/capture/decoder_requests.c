@@ -332,8 +332,7 @@ static void delete_read_request(struct followed_connection *c, UNUSED struct exc
 	}
 }
 
-/* The highest versions are those of Kafka 4.3; of ApiVersions and TxnOffsetCommit, those of 4.4.
- * The responses to fetches are read in parts. */
+/* The highest versions are those of Kafka 4.4. The responses to fetches are read in parts. */
 static const struct request_type request_types[] = {
 	{CAPTURED_PRODUCE, 0, 13, 9, produce_read_request, produce_read_response, true},
 	{CAPTURED_FETCH, 0, 18, 12, fetch_read_request, NULL, true},

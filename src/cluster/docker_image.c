@@ -6,6 +6,7 @@
 #include "cluster/docker_cluster.h"
 #include "cluster/labels.h"
 #include "docker/registry_login.h"
+#include "model/kafka/image_maker.h"
 
 void image_choice_release(struct image_choice *i)
 {
@@ -247,6 +248,9 @@ static int image_fail_missing(struct engine *en, const struct image_request *req
 	if (request->is_node && is_apache_kafka(named))
 		strbuf_addf(&advice, "; %s builds one without a registry",
 			    shipped_script_find("compose/image/build.sh").text);
+	if (request->is_node && is_apache_kafka(named) && image_kafka_version(named) &&
+	    !str_ends(named, NEWEST_KAFKA_IMAGE))
+		strbuf_addf(&advice, ", with KAFKA_VERSION=%s", strchr(named, ':') + 1);
 	/* A registry's refusal comes as the engine's; an engine that went away is another matter. */
 	(void)err_wrap_as(e,
 			  e->code == CODE_ENGINE_REFUSED ? CODE_IMAGE_MISSING : e->code,

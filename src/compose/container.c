@@ -255,7 +255,7 @@ static void compose_report_no_image(struct compose_reader *r, struct service *s)
 			r->diags, CODE_COMPOSE_SERVICES, image,
 			"service '%s' has neither an image nor a build context: set %s "
 			"in the environment or in .env, as in "
-			"%s=apache/kafka:4.3.1, or name one with --image",
+			"%s=apache/kafka:4.4.0, or name one with --image",
 			s->name, variable, variable);
 	} else {
 		diags_report(r->diags, CODE_COMPOSE_SERVICES, image ? image : s->at,

@@ -1,5 +1,5 @@
 /*
- * java_properties.h - the properties of the Java producer and consumer of Kafka 3.3 to 4.3; private to scenario/.
+ * java_properties.h - the properties of the Java producer and consumer of Kafka 3.3 to 4.4; private to scenario/.
  *
  * Pure. Threads: any. Fails: never.
  */
@@ -8,7 +8,7 @@
 
 #include "base/base.h"
 
-enum { JAVA_PROPERTIES_NEWEST = 403 }; /* as image_kafka_version() */
+enum { JAVA_PROPERTIES_NEWEST = 404 }; /* as image_kafka_version() */
 
 enum java_clients { JAVA_PRODUCER = 1, JAVA_CONSUMER = 2, JAVA_BOTH = 3 };
 

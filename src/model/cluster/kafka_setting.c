@@ -89,8 +89,9 @@ int kafka_version_of_metadata(int level)
 	/* The first level of each version, from Kafka's MetadataVersion. */
 	static const struct {
 		int level, version;
-	} firsts[] = {{30, 403}, {28, 402}, {26, 401}, {22, 400}, {21, 309}, {20, 308},
-		      {15, 307}, {12, 306}, {9, 305},  {8, 304},  {4, 303},  {1, 300}};
+	} firsts[] = {{31, 404}, {30, 403}, {28, 402}, {26, 401}, {22, 400},
+		      {21, 309}, {20, 308}, {15, 307}, {12, 306}, {9, 305},
+		      {8, 304},  {4, 303},  {1, 300}};
 
 	for (size_t i = 0; i < ARRAY_LEN(firsts); i++)
 		if (level >= firsts[i].level)

@@ -1,5 +1,5 @@
 /*
- * setting_names.h - the names of the settings of nodes and topics, in Kafka 3.3 to 4.3. A name that is missing here may
+ * setting_names.h - the names of the settings of nodes and topics, in Kafka 3.3 to 4.4. A name that is missing here may
  * still be one of a newer Kafka or of a vendor.
  *
  * Pure. Threads: any. Fails: never.

@@ -10,7 +10,7 @@
 #include "base/base.h"
 
 /* The newest one that kchaos is tested with. */
-#define NEWEST_KAFKA_IMAGE "apache/kafka:4.3.1"
+#define NEWEST_KAFKA_IMAGE "apache/kafka:4.4.0"
 
 /* Lists end with NULL. */
 struct image_maker {
@@ -32,7 +32,7 @@ struct image_maker {
 extern const struct image_maker maker_apache, maker_native, maker_confluent,
 	maker_bitnami;
 
-/* Is "registry/apache/kafka:4.3.1" the image "apache/kafka"? */
+/* Is "registry/apache/kafka:4.4.0" the image "apache/kafka"? */
 bool image_is(const char *image /* or NULL */, const char *name);
 
 const struct image_maker *image_maker_of(const char *image /* or NULL */); /* or NULL */

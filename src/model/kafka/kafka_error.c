@@ -428,6 +428,12 @@ static const struct kafka_error errors[] = {
 	 "у группы более новая топология"},
 	{133, O, "SHARE_SESSION_LIMIT_REACHED", "the broker allows no more share sessions",
 	 "брокер не допускает новых совместных сессий"},
+	{134, O, "GROUP_DELETION_FAILED", "the group could not be deleted",
+	 "не удалось удалить группу"},
+	{135, O, "STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED", "the description of the topology could not be stored",
+	 "не удалось сохранить описание топологии"},
+	{136, O, "CONTROLLER_ID_NOT_REGISTERED", "no controller with this id is registered",
+	 "контроллер с таким идентификатором не зарегистрирован"},
 	/* of applications: model/kafka/operation.h */
 	HTTP_ERROR(400, O, "Bad Request")
 	HTTP_ERROR(401, O, "Unauthorized")

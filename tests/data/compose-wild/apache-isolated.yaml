@@ -3,7 +3,7 @@
 name: isolated
 services:
   controller-1:
-    image: ${KAFKA_WILD_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_WILD_IMAGE:-apache/kafka:4.4.0}
     hostname: controller-1
     container_name: controller-1
     environment: &controller
@@ -16,16 +16,16 @@ services:
       CLUSTER_ID: '4L6g3nShT-eMCtK--X86sw'
       KAFKA_LOG_DIRS: '/tmp/kraft-controller-logs'
   controller-2:
-    image: ${KAFKA_WILD_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_WILD_IMAGE:-apache/kafka:4.4.0}
     hostname: controller-2
     environment: {<<: *controller, KAFKA_NODE_ID: 2}
   controller-3:
-    image: ${KAFKA_WILD_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_WILD_IMAGE:-apache/kafka:4.4.0}
     hostname: controller-3
     environment: {<<: *controller, KAFKA_NODE_ID: 3}
 
   broker-1:
-    image: ${KAFKA_WILD_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_WILD_IMAGE:-apache/kafka:4.4.0}
     hostname: broker-1
     ports:
       - 29092:9092
@@ -46,7 +46,7 @@ services:
       - controller-2
       - controller-3
   broker-2:
-    image: ${KAFKA_WILD_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_WILD_IMAGE:-apache/kafka:4.4.0}
     hostname: broker-2
     ports:
       - 39092:9092

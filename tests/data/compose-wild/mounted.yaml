@@ -1,7 +1,7 @@
 # One node by its mounted file, another by the same and what its command overrides; a dynamic quorum.
 name: mounted
 x-kafka: &kafka
-  image: apache/kafka:4.3.1
+  image: apache/kafka:4.4.0
   volumes: ["./config:/mnt/shared/config:ro"]
   env_file: config/common.env
 services:

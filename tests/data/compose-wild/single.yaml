@@ -2,12 +2,12 @@
 name: single
 services:
   kafka:
-    image: apache/kafka:4.3.1
+    image: apache/kafka:4.4.0
     ports: ["127.0.0.1:9092:9092"]
     environment:
       - TZ=UTC
   topics:
-    image: apache/kafka:4.3.1
+    image: apache/kafka:4.4.0
     depends_on: [kafka]
     entrypoint: /opt/kafka/bin/kafka-topics.sh
     command: --bootstrap-server kafka:9092 --create --topic 'a b'

@@ -18,7 +18,7 @@ Mapping = dict[str, Any]
 
 TOPIC = "orders"
 DATA = "/var/lib/kafka/data"
-IMAGE = "${KAFKA_IMAGE:-apache/kafka:4.3.1}"
+IMAGE = "${KAFKA_IMAGE:-apache/kafka:4.4.0}"
 LEADER = f"leader of {TOPIC}/0"
 DYNAMIC_COMPOSE = Path(__file__).resolve().parents[3] / "compose" / "dynamic-3.yaml"
 

@@ -7,8 +7,8 @@ set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-kafka=$(docker images --filter reference=kchaos/kafka --filter label=io.kchaos.stands-for=apache/kafka:4.3.1 --format '{{.Repository}}:{{.Tag}}' | head -n 1)
-kafka=${KAFKA_IMAGE:-${kafka:-apache/kafka:4.3.1}}
+kafka=$(docker images --filter reference=kchaos/kafka --filter label=io.kchaos.stands-for=apache/kafka:4.4.0 --format '{{.Repository}}:{{.Tag}}' | head -n 1)
+kafka=${KAFKA_IMAGE:-${kafka:-apache/kafka:4.4.0}}
 port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
 needed=127.0.0.1:$port/needed:1
 other=127.0.0.1:$port/other:1

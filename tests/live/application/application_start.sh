@@ -8,8 +8,8 @@ set -uo pipefail
 . "$(dirname "$0")/../lib.sh"
 
 tools=$("$top/compose/image/helper.sh" --print) || exit 1
-kafka=$(docker images --filter reference=kchaos/kafka --filter label=io.kchaos.stands-for=apache/kafka:4.3.1 --format '{{.Repository}}:{{.Tag}}' | head -n 1)
-kafka=${KAFKA_IMAGE:-${kafka:-apache/kafka:4.3.1}}
+kafka=$(docker images --filter reference=kchaos/kafka --filter label=io.kchaos.stands-for=apache/kafka:4.4.0 --format '{{.Repository}}:{{.Tag}}' | head -n 1)
+kafka=${KAFKA_IMAGE:-${kafka:-apache/kafka:4.4.0}}
 built=()
 trap 'docker rmi -f "${built[@]}" "$project"-{app,kafka,stale} >/dev/null 2>&1; end' EXIT
 

@@ -15,7 +15,7 @@ printf '%s\n' "FROM $tools" 'RUN cat <<EOF >/greeting' hello EOF >Dockerfile
 docker tag "$tools" "$project-good"
 cat >crash.yaml <<YAML
 services:
-  kafka: {image: "apache/kafka:4.3.1", ports: ["9092"], depends_on: {db: {condition: service_healthy}}}
+  kafka: {image: "apache/kafka:4.4.0", ports: ["9092"], depends_on: {db: {condition: service_healthy}}}
   db:
     image: $tools
     restart: always
@@ -41,7 +41,7 @@ services:
 YAML
 cat >registry.yaml <<'YAML'
 name: registry
-cluster: {compose: compose.yaml, nodes: 1, image: "apache/kafka:4.3.1"}
+cluster: {compose: compose.yaml, nodes: 1, image: "apache/kafka:4.4.0"}
 topics: {t: {partitions: 1, replication: 1}}
 workloads: {writer: {produce: t, rate: 5/s, late_after: 5s}}
 phases:

@@ -23,7 +23,7 @@ cat "$top/compose/combined-3.yaml" - >"$work/compose.yaml" <<YAML
   node: {<<: *program, command: node /programs/clients.cjs}
   java:
     <<: *program
-    image: \${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: \${KAFKA_IMAGE:-apache/kafka:4.4.0}
     entrypoint: [java, -Xmx48m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -cp, "/programs:/libraries/java/*"]
     command: Clients
 YAML

@@ -9,7 +9,7 @@ echo services: >"$work/consumers.yaml"
 for group in healthy queue; do
 	cat >>"$work/consumers.yaml" <<YAML
   $group:
-    image: \${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: \${KAFKA_IMAGE:-apache/kafka:4.4.0}
     depends_on: [kafka1, kafka2, kafka3]
     environment: {KAFKA_HEAP_OPTS: -Xmx96m, KAFKA_JVM_PERFORMANCE_OPTS: "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"}
     command: >-

@@ -57,13 +57,13 @@ disks() {
 hidden() {
 	local usual
 	name=hidden
-	usual=$(docker images -q --filter reference=kchaos/kafka --filter label=io.kchaos.stands-for=apache/kafka:4.3.1 | head -n 1)
-	docker create --name "$project-base" --user 0 --entrypoint env "${usual:-apache/kafka:4.3.1}" \
+	usual=$(docker images -q --filter reference=kchaos/kafka --filter label=io.kchaos.stands-for=apache/kafka:4.4.0 | head -n 1)
+	docker create --name "$project-base" --user 0 --entrypoint env "${usual:-apache/kafka:4.4.0}" \
 		KAFKA_LOG_DIRS=/srv/x/one,/srv/two KAFKA_METADATA_LOG_DIR=/srv/meta /etc/kafka/docker/run >/dev/null
 	docker commit -c 'LABEL io.kchaos.stands-for=none' "$project-base" "$project:1" >/dev/null
 	docker rm -v "$project-base" >/dev/null
 	KAFKA_IMAGE=$project:1 scenario "$top/tests/live/start/data-node.yaml" '{lost: 0}' \
-		'stop: a' 'rolling-restart: {node: a, image: "apache/kafka:4.3.1", new_address: true, wait: no}' \
+		'stop: a' 'rolling-restart: {node: a, image: "apache/kafka:4.4.0", new_address: true, wait: no}' \
 		'kill: {node: a, signal: SIGTERM}' 'start: a'
 	check "another image with another user and directory has the data" is "$rc" 0 $name
 	check "the replicas are read there" test "$(field $name '0 < r["replicas"]["identical"] == r["replicas"]["replicas"]')" = True

@@ -13,7 +13,7 @@ x-environment: &environment
 
 services:
   kafka1:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     ports: ["127.0.0.1:${PORT1:-29091}:9092", "127.0.0.1:${CONTROLLER_PORT:-29191}:9093"]
     environment:
       <<: *environment
@@ -23,7 +23,7 @@ services:
       KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
       KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka1:9092
   kafka2:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     ports: ["127.0.0.1:${PORT2:-29092}:9092"]
     environment:
       <<: *environment

@@ -27,33 +27,33 @@ x-broker: &broker
 
 services:
   controller1:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     ports: ["127.0.0.1:${CONTROLLER1_PORT:-29191}:9093"]
     environment: {<<: *controller, KAFKA_NODE_ID: 11}
   controller2:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     ports: ["127.0.0.1:${CONTROLLER2_PORT:-29192}:9093"]
     environment: {<<: *controller, KAFKA_NODE_ID: 12}
   controller3:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     ports: ["127.0.0.1:${CONTROLLER3_PORT:-29193}:9093"]
     environment: {<<: *controller, KAFKA_NODE_ID: 13}
   kafka1:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     ports: ["127.0.0.1:${KAFKA1_PORT:-29091}:9092"]
     environment:
       <<: *broker
       KAFKA_NODE_ID: 1
       KAFKA_ADVERTISED_LISTENERS: INTERNAL://kafka1:19092,CLIENT://127.0.0.1:${KAFKA1_PORT:-29091}
   kafka2:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     ports: ["127.0.0.1:${KAFKA2_PORT:-29092}:9092"]
     environment:
       <<: *broker
       KAFKA_NODE_ID: 2
       KAFKA_ADVERTISED_LISTENERS: INTERNAL://kafka2:19092,CLIENT://127.0.0.1:${KAFKA2_PORT:-29092}
   kafka3:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     ports: ["127.0.0.1:${KAFKA3_PORT:-29093}:9092"]
     environment:
       <<: *broker

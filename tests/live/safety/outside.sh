@@ -17,7 +17,7 @@ echo "while :; do echo >/dev/tcp/127.0.0.1/$port; sleep 1; done" >client.sh
 sed "s/KAFKA1_PORT:-9092/KAFKA1_PORT:-$port/" "$top/compose/localhost-3.yaml" >taken.yaml
 cat >database.yaml <<YAML
 services:
-  kafka: {image: "apache/kafka:4.3.1"}
+  kafka: {image: "apache/kafka:4.4.0"}
   api: {image: "kchaos/helper:2", network_mode: host, env_file: .env, entrypoint: [bash, -c, "$(<client.sh)"]}
   worker: {image: "kchaos/helper:2", network_mode: host, volumes: ["./worker.yml:/worker.yml"]}
 YAML

@@ -25,7 +25,7 @@ x-database: &database
 
 services:
   kafka1:
-    image: &kafka apache/kafka:4.3.1
+    image: &kafka apache/kafka:4.4.0
     environment: {<<: *settings, KAFKA_NODE_ID: 1, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka1:9092"}
     volumes: ["./data/kafka-folder:/var/lib/kafka/data"]
   kafka2:

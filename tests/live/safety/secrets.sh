@@ -24,7 +24,7 @@ x-unused: MARKER-extension
 x-used: &used MARKER-anchor
 services:
   kafka1:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     hostname: kafka1
     ports: ["127.0.0.1:${BROKER:-29091}:9092", "127.0.0.1:${CONTROLLER:-29191}:9093"]
     env_file: node.env

@@ -24,7 +24,7 @@ everywhere() { settings "kafka1 kafka2 kafka3" "$@"; }
 topic() {
 	cat <<-YAML
 		  create-topics:
-		    image: \${KAFKA_IMAGE:-apache/kafka:4.3.1}
+		    image: \${KAFKA_IMAGE:-apache/kafka:4.4.0}
 		    depends_on: [kafka1, kafka2, kafka3]
 		    command: /opt/kafka/bin/kafka-topics.sh --bootstrap-server kafka1:19092 --create --topic orders --partitions 1 $*
 	YAML

@@ -1,7 +1,7 @@
 # One node without log.dirs and without a volume.
 services:
   a:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     stop_grace_period: 60s
     environment:
       CLUSTER_ID: kchaosAAAAAAAAAAAAAA3A

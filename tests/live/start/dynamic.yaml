@@ -2,7 +2,7 @@
 name: e2e-dynamic
 
 x-node: &node
-  image: apache/kafka:4.3.1 # whose paths the start script has
+  image: apache/kafka:4.4.0 # whose paths the start script has
   volumes: ["./dynamic-start.sh:/start.sh:ro"]
   command: [bash, /start.sh]
 

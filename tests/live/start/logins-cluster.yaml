@@ -1,7 +1,7 @@
 # One node. Its controller has a user of its own, and every login is valid for 4 s.
 services:
   kafka1:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     volumes: ["../../data/security:/certificates:ro"]
     environment:
       KAFKA_NODE_ID: 1

@@ -12,7 +12,7 @@ x-environment: &environment
 
 services:
   controller1:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     environment:
       <<: *environment
       KAFKA_NODE_ID: 11
@@ -20,7 +20,7 @@ services:
       KAFKA_LISTENERS: CONTROLLER://:9093
 
   kafka1:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     ports:
       - "127.0.0.1:${ADMIN_PORT:-29091}:9092"
       - "127.0.0.1:${CLIENT_PORT:-29094}:9094"

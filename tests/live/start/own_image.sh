@@ -6,7 +6,7 @@ set -uo pipefail
 . "$(dirname "$0")/../lib.sh"
 
 cd "$work" || exit 1
-image=${KAFKA_IMAGE:-apache/kafka:4.3.1}
+image=${KAFKA_IMAGE:-apache/kafka:4.4.0}
 cat >node.properties <<'END'
 node.id=7
 process.roles=broker,controller

@@ -2,7 +2,7 @@
 name: e2e-secured
 
 x-node: &node
-  image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+  image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
   entrypoint: [/bin/bash, /secured-start.sh]
   volumes:
     - ./secured-start.sh:/secured-start.sh:ro

@@ -29,12 +29,12 @@ x-common: &common
   KAFKA_JVM_PERFORMANCE_OPTS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
 services:
   broker:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     command: sh /config/start.sh
     volumes: ["./config:/config:z"]
     environment: *common
   controller:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     environment:
       <<: *common
       KAFKA_NODE_ID: 11

@@ -1,7 +1,7 @@
 # The smallest cluster, for tests of what happens around it.
 services:
   kafka1:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     ports: ["127.0.0.1:${PORT:-29092}:9092", "127.0.0.1:${CONTROLLER_PORT:-29093}:9093"]
     environment:
       CLUSTER_ID: kchaosAAAAAAAAAAAAAAAA

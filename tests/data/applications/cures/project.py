@@ -9,7 +9,7 @@ import json
 import pathlib
 import sys
 
-KAFKA_IMAGE = "${KAFKA_IMAGE:-apache/kafka:4.3.1}"
+KAFKA_IMAGE = "${KAFKA_IMAGE:-apache/kafka:4.4.0}"
 JAVA = "java -Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xverify:none -cp"
 COMMANDS = {
     "java": f"{JAVA} .:/libraries/java/* WithJava",

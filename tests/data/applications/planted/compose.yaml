@@ -1,7 +1,7 @@
 # Seven small programs in four client libraries on three nodes. With BUGS=1 each has one bug; without, none.
 # prepare.sh makes a copy of this folder that can run. Each program counts for itself, in journal/.
 x-node: &node
-  image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+  image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
 
 x-settings: &settings
   CLUSTER_ID: plantedAAAAAAAAAAAAAAA
@@ -79,6 +79,6 @@ services:
     environment: {<<: *brokers, NAME: mailer, BUG: "${BUGS:+never-back}"}
   stock:
     <<: *program
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     entrypoint: [java, -Xmx48m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -cp, "/programs:/libraries/java/*", Stock]
     environment: {NAME: stock, BROKERS: "${STOCK_BROKERS}"}

@@ -13,10 +13,10 @@ x-node: &node
 
 services:
   east:
-    image: apache/kafka:4.3.1
+    image: apache/kafka:4.4.0
     environment: {<<: *node, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://east:9092"}
   west:
-    image: apache/kafka:4.3.1
+    image: apache/kafka:4.4.0
     environment: {<<: *node, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://west:9092"}
   setup:
     extends: {file: app.yaml, service: app}

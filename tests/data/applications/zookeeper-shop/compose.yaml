@@ -10,7 +10,7 @@ services:
       KAFKA_LISTENERS: PLAINTEXT://:9092
       KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
   api:
-    build: {context: api, args: {BASE: "${SHOP_BASE:-apache/kafka:4.3.1}"}}
+    build: {context: api, args: {BASE: "${SHOP_BASE:-apache/kafka:4.4.0}"}}
     depends_on: [kafka]
     env_file: api.env
     environment:

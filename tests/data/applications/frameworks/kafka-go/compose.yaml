@@ -1,7 +1,7 @@
 # Only the broker: the programs api and worker, which use kafka-go, run on this machine.
 services:
   kafka:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     environment:
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller

@@ -1,7 +1,7 @@
 # Spring Boot takes orders by HTTP, and a listener stores them in PostgreSQL.
 services:
   kafka:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     environment:
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller
@@ -19,7 +19,7 @@ services:
 
   # The Kafka image is here for its Java.
   app:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     depends_on: {kafka: {condition: service_started}, db: {condition: service_healthy}}
     entrypoint: [java, -Xmx192m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -Xverify:none, -cp, "/app:/libraries/*", shop.Shop]
     environment: {BUGS: "${BUGS}"}

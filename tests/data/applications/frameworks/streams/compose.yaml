@@ -1,7 +1,7 @@
 # Kafka Streams numbers the orders of each item.
 services:
   kafka:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     environment:
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller
@@ -15,7 +15,7 @@ services:
 
   # The Kafka image is here for its Java.
   app:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     depends_on: [kafka]
     entrypoint: [java, -Xmx192m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -cp, "/app:/libraries/*", Numbering]
     environment: {BUGS: "${BUGS}"}
