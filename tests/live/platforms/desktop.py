@@ -32,6 +32,7 @@ def leave_network():
 
 
 laptop = ThreadPoolExecutor(1, initializer=leave_network)
+tasks = set()
 forwards = {}
 
 
@@ -40,6 +41,14 @@ async def ask_daemon(path):
     writer.write(f"GET {path} HTTP/1.0\r\n\r\n".encode())
     await reader.readuntil(b"\r\n\r\n")
     return reader, writer
+
+
+def kept(coroutine):
+    """The event loop holds its tasks only weakly."""
+    task = asyncio.create_task(coroutine)
+    tasks.add(task)
+    task.add_done_callback(tasks.discard)
+    return task
 
 
 async def copy(reader, writer, change=None):
@@ -54,7 +63,7 @@ async def forward(port, reader, writer):
     with contextlib.suppress(OSError, KeyError), contextlib.closing(writer):
         inner_reader, inner = await asyncio.open_connection(*forwards[port][1], local_addr=(HOST_ADDRESS, 0))
         with contextlib.closing(inner):
-            sending = asyncio.create_task(copy(reader, inner))
+            sending = kept(copy(reader, inner))
             await copy(inner_reader, writer)
             sending.cancel()
 
@@ -77,7 +86,7 @@ async def follow_ports(lock):
         for port, target in wanted.items():
             if port not in forwards:
                 listener = laptop.submit(socket.create_server, ("127.0.0.1", port)).result()
-                forwards[port] = [await asyncio.start_server(lambda *ends, port=port: forward(port, *ends), sock=listener), None]
+                forwards[port] = [await asyncio.start_server(lambda *ends, port=port: kept(forward(port, *ends)), sock=listener), None]
             forwards[port][1] = target
 
 
@@ -125,14 +134,14 @@ async def serve_docker(lock, reader, writer):
 
     daemon_reader, daemon = await asyncio.open_unix_connection(DAEMON)
     with contextlib.closing(writer), contextlib.closing(daemon):
-        requests = asyncio.create_task(pass_requests(reader, daemon, asked))
+        requests = kept(pass_requests(reader, daemon, asked))
         await copy(daemon_reader, writer, change)
         requests.cancel()
 
 
 async def main(folder, *command):
     lock, path = asyncio.Lock(), f"{folder}/docker.sock"
-    server = await asyncio.start_unix_server(lambda *ends: serve_docker(lock, *ends), path)
+    server = await asyncio.start_unix_server(lambda *ends: kept(serve_docker(lock, *ends)), path)
     os.chown(path, NOBODY, NOBODY)
     events = asyncio.create_task(follow_events(lock))
     environment = {**os.environ, "DOCKER_HOST": f"unix://{path}", "HOME": folder, "USER": "nobody"}

@@ -45,9 +45,10 @@ imitated() {
 		"$work/mac/bin/kchaos" "$2" --project "$project" -o "$work/$1" "${@:3}" >"$work/$1.out" 2>"$work/$1.err"
 }
 
+# Whether a kill repeats a record is a matter of chance.
 outcome() {
 	field "$1" '(r["verdict"], [x["verdict"] for x in r["expectations"]],
-		sorted({p["kind"] for c in (r.get("application") or {}).get("clients", []) for p in c["problems"]}))'
+		sorted({p["kind"] for c in (r.get("application") or {}).get("clients", []) for p in c["problems"]} - {"processed-twice"}))'
 }
 
 # compare NAME EXIT-CODE ARGUMENTS...
