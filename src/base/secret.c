@@ -208,17 +208,19 @@ static bool occurrence_is_masked(const struct occurrence *o, const struct trie_n
 	       (occurrence_is_word(o) && (mode == MASK_OUTPUT || occurrence_is_value(o)));
 }
 
-/* The longest secret that begins at `at`; its length is 0 if there is none. */
+/* The longest secret that begins at `at`; its length is 0 if there is none. A name with a comma behind it is still that name. */
 static struct occurrence find_secret(const char *text, const char *at,
 				     enum mask_mode mode)
 {
 	struct occurrence o = {.text = text, .at = at}, longest = o;
+	bool is_name = false;
 
 	for (uint32_t i = trie_step(0, *at); i && trie.nodes[i].begins_secret;
 	     i = trie_step(i, at[o.len])) {
+		is_name = trie.nodes[i].is_exempt || (is_name && strchr(",;", at[o.len]));
 		o.len++;
 		o.written = trie.nodes[i].written;
-		if (occurrence_is_masked(&o, &trie.nodes[i], mode))
+		if (!is_name && occurrence_is_masked(&o, &trie.nodes[i], mode))
 			longest = o;
 	}
 	return longest;

@@ -34,6 +34,8 @@ TEST(a_name_is_not_masked_but_the_setting_stays_hidden)
 {
 	secret_add_setting("PW", "kafka1");
 	secret_add_setting("KAFKA_LISTENERS", "A://kafka1:9092");
+	secret_add_parts("{\"first\": kafka1, \"second\": kafka1,x}");
+	assert_text(secret_mask("kafka1, kafka1,x}"), "kafka1, ***");
 	assert_text(secret_mask("kafka1 exited"), "kafka1 exited");
 	assert_text(secret_shown_setting("PW", "kafka1"), "***");
 }
