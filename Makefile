@@ -106,7 +106,7 @@ progress = $(if $(V),,$(eval STEPS += .)$(if $(word 2,$(STEPS)),,echo "make: com
 link     = mkdir -p $(@D); $(if $(V),,[ ! -t 2 ] || printf '\033[K' >&2;) $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
 .PHONY: all setup image system-librdkafka run test test-all test-soak test-due test-slice test-random test-unit test-kept coverage test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
-        sources tidy-tests cppcheck shellcheck lint-python lint-java lint-javascript actionlint \
+        sources tidy-tests cppcheck shellcheck lint-python lint-java lint-javascript lint-lua actionlint \
         page install uninstall archive deb dist container clean help FORCE
 .DELETE_ON_ERROR:
 
@@ -157,7 +157,7 @@ $(KAFKAOBJ): $(RDKAFKA:%=%/libs)
 objects_in = $(call obj,$(filter $(foreach d,$(1),src/$(d)/%),$(SRC)))
 HOTOBJ  := $(call objects_in,base capture kafka/protocol model/run record analyse/common analyse/workloads predict/simulation predict/what_if)
 COLDOBJ := $(call objects_in,admin advice cli cluster compose docker expect external fault help kafka/oauth kafka/security messages nodes \
-             run scenario selector)
+             run scenario selector stores)
 level    = $(if $(filter $@,$(COLDOBJ)),-Og,$(if $(filter $@,$(HOTOBJ))$(filter tests/bench/%,$<),-O2,-O1))
 levelled = $(patsubst -O2,$(level),$(CFLAGS_ALL))
 # A unit test runs once, so optimising it costs more than it saves. gcov counts no lines of tests.
@@ -178,9 +178,10 @@ $(patsubst %.o,%.c,$(call obj,$(JOINED))): $(OBJECTS)/joined/%.c: FORCE
 UPLOT   := build/page/npm/node_modules/uplot
 build/page/uplot: src/report/html/package-lock.json src/report/html/uplot.sh
 	$(Q)src/report/html/uplot.sh build/page/npm; touch $@
-$(ASSETS): src/report/html/embed.sh src/report/html/page.css $(wildcard src/report/html/*.js) build/page/uplot
-	$(Q)src/report/html/embed.sh page_css=src/report/html/page.css page_js=src/report/html/page.js \
-	  inspector_js=src/report/html/inspector.js labels_js=src/report/html/labels.js player_js=src/report/html/player.js \
+# The asset of page.css is called page_css.
+EMBEDDED := $(wildcard src/report/html/*.css src/report/html/*.js src/stores/*.sh src/stores/*.js src/stores/*.lua)
+$(ASSETS): src/packaging/embed.sh $(EMBEDDED) build/page/uplot
+	$(Q)$< $(foreach file,$(EMBEDDED),$(subst .,_,$(notdir $(file)))=$(file)) \
 	  uplot_js=$(UPLOT)/dist/uPlot.iife.min.js uplot_css=$(UPLOT)/dist/uPlot.min.css \
 	  uplot_licence=$(UPLOT)/LICENSE > $@
 
@@ -376,13 +377,16 @@ lint-javascript:                        ## eslint; for what is no test also tsc
 	$(Q)$(call lint,javascript-types,xargs $(LINTER) tsc --allowJs --checkJs --noEmit --strict --skipLibCheck \
 	  --target es2022 --module nodenext --typeRoots build/tools/node/node_modules/@types --types node)
 
+lint-lua:
+	$(Q)luacheck --quiet --no-color src/stores/*.lua
+
 actionlint:
 	$(Q)$(LINTER) actionlint .github/workflows/*.yml docs/ci/github.yml
 
 # The quick ones first, and those that use all processors last.
 lint:                                   ## everything that reads the code without running it
 	$(Q)compose/host/packages.sh build lint
-	$(Q)$(MAKE) --no-print-directory -j$(JOBS) -k fmt-check test-files layers codes lint-python lint-java lint-javascript actionlint \
+	$(Q)$(MAKE) --no-print-directory -j$(JOBS) -k fmt-check test-files layers codes lint-python lint-java lint-javascript lint-lua actionlint \
 	  shellcheck headers syntax cppcheck tidy-tests tidy
 	$(Q)$(if $(KEEP_LINTED),,tests/support/tools/linted write;) echo "lint: clean"
 

@@ -41,6 +41,7 @@ libxml2-utils         libxml2                 libxml2
 libyaml-dev           libyaml-devel           libyaml
 libzstd-dev           libzstd-devel           zstd
 lintian               -                       -
+lua-check             -                       luacheck
 mmdebstrap            -                       -
 musl-tools            musl-gcc                -
 npm                   npm                     node
@@ -198,6 +199,7 @@ group_lint() {
 	for tool in clang clang-tidy clang-format cppcheck shellcheck npm; do
 		need "$tool" has "$tool"
 	done
+	need lua-check has luacheck
 }
 
 group_coverage() {

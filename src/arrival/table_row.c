@@ -57,17 +57,18 @@ const char *row_next_binary(const char *row, struct strbuf *out)
 
 void uuid_add_readings(struct strbuf *out, const unsigned char bytes[BINARY_UUID_BYTES])
 {
-	/* Of the first half: as written, as .NET's Guid, and after MySQL's UUID_TO_BIN(id, 1). */
-	static const size_t orders[][BINARY_UUID_BYTES / 2] = {{0, 1, 2, 3, 4, 5, 6, 7},
-							       {3, 2, 1, 0, 5, 4, 7, 6},
-							       {4, 5, 6, 7, 2, 3, 0, 1}};
+	/* As written, as .NET's Guid, after MySQL's UUID_TO_BIN(id, 1), and as MongoDB's java-legacy. */
+	static const unsigned char orders[][BINARY_UUID_BYTES] = {
+		{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15},
+		{3, 2, 1, 0, 5, 4, 7, 6, 8, 9, 10, 11, 12, 13, 14, 15},
+		{4, 5, 6, 7, 2, 3, 0, 1, 8, 9, 10, 11, 12, 13, 14, 15},
+		{7, 6, 5, 4, 3, 2, 1, 0, 15, 14, 13, 12, 11, 10, 9, 8}};
 	static const char digits[] = "0123456789abcdef";
 
 	for (size_t k = 0; k < ARRAY_LEN(orders); k++) {
 		strbuf_addch(out, ' ');
 		for (size_t i = 0; i < BINARY_UUID_BYTES; i++) {
-			unsigned byte =
-				bytes[i < BINARY_UUID_BYTES / 2 ? orders[k][i] : i];
+			unsigned byte = bytes[orders[k][i]];
 
 			if (i >= 4 && i <= 10 && i % 2 == 0)
 				strbuf_addch(out, '-');

@@ -1,5 +1,5 @@
 /*
- * table_row.h - a row as table_script.h prints it: columns between tabs, and binary ones as hexadecimal digits.
+ * table_row.h - a row as stores/script.h prints it: columns between tabs, and binary ones as hexadecimal digits.
  *
  * Pure. Threads: any. Fails: never.
  */

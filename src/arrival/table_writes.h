@@ -1,5 +1,5 @@
 /*
- * table_writes.h - which tables of one service were written to, by the listings of `writes` (table_script.h).
+ * table_writes.h - which tables of one service were written to, by the listings of `writes` (stores/script.h).
  *
  * Pure. Owner: table_writes_release(). Threads: one at a time. Fails: never.
  */

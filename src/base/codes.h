@@ -317,6 +317,8 @@ enum code_kind {
 	X(NOT_WATCHED, 762, USAGE,                                                           \
 	  "a group or topic that the scenario names did not appear in the cluster")          \
 	X(ACL_MISSING, 763, ENVIRONMENT, "the user lacks an ACL that the run needs")         \
+	X(INVARIANT_UNMET, 764, ENVIRONMENT,                                                 \
+	  "an invariant does not hold before the first fault")                               \
 	/* files and run directories */                                                      \
 	X(FILE_READ, 801, USAGE, "a file cannot be read")                                    \
 	X(FILE_SIZE, 802, USAGE, "a file exceeds its size limit")                            \

@@ -17,6 +17,12 @@ bool text_list_has(const struct text_list *l, const char *text)
 	return false;
 }
 
+void text_list_add_once(struct text_list *l, const char *text)
+{
+	if (text && !text_list_has(l, text))
+		text_list_add(l, text);
+}
+
 void text_list_copy(struct text_list *to, const struct text_list *from)
 {
 	for (size_t i = 0; i < from->len; i++)

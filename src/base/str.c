@@ -177,6 +177,11 @@ bool str_to_int(const char *text, int64_t *out)
 	return true;
 }
 
+bool str_is(const char *text, const char *word)
+{
+	return text && strcmp(text, word) == 0;
+}
+
 bool str_starts(const char *text, const char *prefix)
 {
 	for (; *prefix && *text == *prefix; prefix++)

@@ -28,6 +28,8 @@ bool str_to_cpus(const char *text, int64_t *out_nanos);
 /* A whole decimal number with optional sign. */
 bool str_to_int(const char *text, int64_t *out);
 
+/* `text` may be NULL. */
+bool str_is(const char *text, const char *word);
 bool str_starts(const char *text, const char *prefix);
 bool str_ends(const char *text, const char *suffix);
 /* Does `text`, which may be NULL, contain `word`, whatever the case? */

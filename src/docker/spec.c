@@ -16,12 +16,6 @@ void text_list_take(struct text_list *l, char *text)
 	*slot = text;
 }
 
-void text_list_add_once(struct text_list *l, const char *text)
-{
-	if (text && !text_list_has(l, text))
-		text_list_add(l, text);
-}
-
 bool text_lists_same(const struct text_list *a, const struct text_list *b)
 {
 	if (a->len != b->len)

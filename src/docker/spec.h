@@ -142,7 +142,6 @@ void texts_free(char *const *texts, size_t n);
 /* The list owns the text from now on. */
 void text_list_take(struct text_list *l, char *text);
 /* Adds a text that is not in the list yet; NULL is none. */
-void text_list_add_once(struct text_list *l, const char *text /* or NULL */);
 bool text_lists_same(const struct text_list *a, const struct text_list *b);
 
 /* What Compose documents. Daemons have other defaults: some versions of Docker Desktop wait one second. */

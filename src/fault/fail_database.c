@@ -1,14 +1,13 @@
 /*
  * fail-database: PostgreSQL, MySQL and MariaDB refuse writes; any other service is stopped.
  *
- * A stopped database often causes no error, because connection pools wait for it. The scripts run in the
- * service's container and read its passwords there. They use the local socket only, and print only numbers.
+ * A stopped database often causes no error, because connection pools wait for it. 
  */
 #include "base/mem.h"
-#include "fault/database_login.h"
 #include "fault/job.h"
 #include "fault/stored.h"
 #include "fault/undo.h"
+#include "stores/script.h"
 
 #define SCRIPT_NS (15 * NS_PER_S)
 #define GRACE_NS  (2 * NS_PER_S)
@@ -23,94 +22,25 @@ static const struct field fail_database_fields[] = {
 	FIELD_END,
 };
 
-/* ---- the scripts ---- */
-
-/*
- * Each script adds these functions to those of database_login.h:
- *   look     prints "refuses=0 saved=N"; `restore` gets N in $saved
- *   refuse, restore
- *   confirm  succeeds if writes are refused
- *   count     prints "written=N", which grows with each transaction that writes; PostgreSQL only
- *
- * In PostgreSQL, open sessions follow the default from their next transaction on. BEGIN READ WRITE overrides it,
- * so `confirm` also counts transaction ids; one may be autovacuum's.
- */
-static const char postgres_script[] =
-	"key=default_transaction_read_only\n"
-	"look() {\n"
-	"  sql \"select 'refuses=' || current_setting('$key')::bool::int || ' saved=' || count(*)\n"
-	"    from pg_file_settings where name = '$key' and sourcefile like '%.auto.conf'\"\n"
-	"}\n"
-	"alter() { sql \"alter system $1\" && sql 'select pg_reload_conf()' >/dev/null; }\n"
-	"is() { [ \"$(sql \"show $key\")\" = $1 ]; }\n"
-	"next_id() { sql 'select txid_snapshot_xmax(txid_current_snapshot())'; }\n"
-	"count() {\n"
-	"  is on && n=$(next_id) || return\n"
-	"  for own in $(sql 'select datname from pg_database where datallowconn' | while IFS= read -r PGDATABASE; do\n"
-	"    sql 'select sum(autoanalyze_count) from pg_stat_all_tables'; done); do n=$((n - own)); done\n"
-	"  printf written=%s $n\n"
-	"}\n"
-	"refuse() { alter \"set $key = on\"; }\n"
-	"confirm() {\n"
-	"  is on && from=$(next_id) && sql 'select pg_sleep(0.5)' && to=$(next_id) &&\n"
-	"    [ $((to - from)) -lt 2 ]\n"
-	"}\n"
-	"restore() {\n"
-	"  if [ $saved = 0 ]; then alter \"reset $key\"; else alter \"set $key = off\"; fi && is off\n"
-	"}\n";
-
-/*
- * MariaDB has no super_read_only, and read_only does not hold for administrators. So new sessions are read-only,
- * and those of administrators are closed. `restore` closes the sessions that began after connection $saved.
- */
-static const char mysql_script[] =
-	"look() {\n"
-	"  sql \"select concat('refuses=', @@read_only or @@global.$key, ' saved=', connection_id())\"\n"
-	"}\n"
-	"close() {\n"
-	"  [ $key = tx_read_only ] || return 0\n"
-	"  ids=$(sql \"select id from information_schema.processlist\n"
-	"    where host like '%:%' and command not like 'Binlog%' and $1\") || return\n"
-	"  for id in $ids; do sql \"kill $id\" || :; done\n"
-	"}\n"
-	"alter() { sql \"set lock_wait_timeout = 2; set global read_only = $1; set global $key = $1\"; }\n"
-	"is() { [ \"$(sql \"select @@global.$key + 0\")\" = $1 ]; }\n"
-	"refuse() {\n"
-	"  alter 1 && close \"exists (select 1 from information_schema.user_privileges\n"
-	"    where privilege_type in ('SUPER', 'READ_ONLY ADMIN')\n"
-	"    and locate(concat(quote(user), '@'), grantee) = 1)\"\n"
-	"}\n"
-	"confirm() { is 1; }\n"
-	"restore() {\n"
-	"  if is 0; then alter 0; else alter 0 && close \"id > $saved\"; fi && is 0\n"
-	"}\n";
-
-/* The journal has the index. */
-static const struct database_kind {
-	const char *name, *login, *script;
-	/* The setting outlasts a restart. */
-	bool persists;
-	bool may_be_bypassed;
-} database_kinds[] = {
-	{"PostgreSQL", postgres_login, postgres_script, true, true},
-	{"MySQL or MariaDB", mysql_login, mysql_script, false, false},
-};
-
 struct database {
 	struct cluster *cluster;
 	const struct node *node;
+	/* for store_at() */
 	size_t kind;
 	int64_t saved;
 };
+
+/* They come first. */
+static bool store_can_refuse(size_t kind)
+{
+	return store_at(kind) && store_at(kind)->can_refuse;
+}
 
 /* false also for a container without a shell. */
 static bool database_call(const struct database *d, const char *function,
 			  struct strbuf *out)
 {
-	char *script = xasprintf("exec 2>/dev/null\n%s%s%ssaved=%lld\nlogin && %s",
-				 database_head, database_kinds[d->kind].login,
-				 database_kinds[d->kind].script, (long long)d->saved,
-				 function);
+	char *script = store_refusal_script(store_at(d->kind), function, d->saved);
 	const char *const argv[] = {"sh", "-c", script, NULL};
 	struct strbuf unused = STRBUF_INIT;
 	struct err ignored = {0};
@@ -130,7 +60,7 @@ static int64_t database_probe(struct database *d)
 {
 	int64_t refuses = -1;
 
-	for (size_t i = 0; refuses < 0 && i < ARRAY_LEN(database_kinds); i++) {
+	for (size_t i = 0; refuses < 0 && store_can_refuse(i); i++) {
 		struct strbuf out = STRBUF_INIT;
 
 		d->kind = i;
@@ -213,9 +143,9 @@ static int fail_database_node(struct node_job *job, struct err *e)
 		return -1;
 	if (database_call(&d, "refuse", NULL)) {
 		job_effect(job, NEVER, "refuses writes (%s, read-only)",
-			   database_kinds[d.kind].name);
+			   store_at(d.kind)->name);
 		if (database_call(&d, "confirm", NULL))
-			return database_kinds[d.kind].may_be_bypassed
+			return store_at(d.kind)->may_be_bypassed
 				       ? database_note_writes(job, &d, e)
 				       : 0;
 	}
@@ -246,9 +176,9 @@ int undo_database(struct undo_job *job, struct err *e)
 	bool runs = job->before.state == PROCESS_RUNNING;
 	struct clock clock;
 
-	if (!job->node || d.kind >= ARRAY_LEN(database_kinds))
+	if (!job->node || !store_can_refuse(d.kind))
 		return undo_damaged(job, e);
-	if (job->before.state == PROCESS_EXITED && !database_kinds[d.kind].persists)
+	if (job->before.state == PROCESS_EXITED && !store_at(d.kind)->refusal_persists)
 		return 0;
 	if (runs)
 		database_report_bypass(job, &d);
@@ -264,7 +194,7 @@ int undo_database(struct undo_job *job, struct err *e)
 	return err_set(
 		e, CODE_STILL_THERE, "%s is still read-only, because it %s; %s",
 		job->node->name, runs ? "does not accept the change" : "is not running",
-		database_kinds[d.kind].persists
+		store_at(d.kind)->refusal_persists
 			? "run ALTER SYSTEM RESET default_transaction_read_only in it, and restart it"
 			: "restart it");
 }
@@ -273,7 +203,7 @@ void database_repair(const struct undo_entry *entry, struct strbuf *out)
 {
 	size_t kind = (size_t)undo_detail_num(entry->detail, "kind", -1);
 
-	if (kind < ARRAY_LEN(database_kinds) && database_kinds[kind].persists)
+	if (store_can_refuse(kind) && store_at(kind)->refusal_persists)
 		strbuf_addstr(
 			out,
 			"psql -U \"${POSTGRES_USER:-postgres}\" -d postgres -c 'alter system reset default_transaction_read_only' -c 'select pg_reload_conf()'");

@@ -5,42 +5,7 @@
 #include "base/str.h"
 #include "base/word_list.h"
 #include "compose/service_files.h"
-
-static const struct data_store {
-	/* Under other names, only folders count that no application would use. */
-	const char *images;
-	const char *folders[5];
-} data_stores[] = {
-	{"postgres postgresql postgis timescaledb timescaledb-ha pgvector",
-	 {"/var/lib/postgresql/data", "/var/lib/pgsql/data", "/bitnami/postgresql/data",
-	  "/home/postgres/pgdata"}},
-	{"mysql mysql-server mariadb percona percona-server",
-	 {"/var/lib/mysql", "/bitnami/mysql/data", "/bitnami/mariadb/data"}},
-	{"mongo mongodb mongodb-community-server",
-	 {"/data/db", "/data/configdb", "/bitnami/mongodb/data"}},
-	{"redis redis-stack redis-stack-server valkey keydb dragonfly",
-	 {"/data", "/bitnami/redis/data", "/bitnami/valkey/data"}},
-	{"kafka kafka-native cp-kafka cp-server confluent-local",
-	 {"/var/lib/kafka/data", "/bitnami/kafka/data", "/tmp/kafka-logs",
-	  "/tmp/kraft-combined-logs"}},
-	{"zookeeper cp-zookeeper",
-	 {"/data", "/datalog", "/var/lib/zookeeper", "/bitnami/zookeeper/data"}},
-	{"redpanda", {"/var/lib/redpanda/data"}},
-	{"rabbitmq", {"/var/lib/rabbitmq", "/bitnami/rabbitmq/mnesia"}},
-	{"clickhouse clickhouse-server",
-	 {"/var/lib/clickhouse", "/bitnami/clickhouse/data"}},
-	{"cassandra scylla",
-	 {"/var/lib/cassandra", "/var/lib/scylla", "/bitnami/cassandra/data"}},
-	{"elasticsearch opensearch",
-	 {"/usr/share/elasticsearch/data", "/usr/share/opensearch/data",
-	  "/bitnami/elasticsearch/data"}},
-	{"azure-sql-edge", {"/var/opt/mssql/data", "/var/opt/mssql/log"}},
-	{"oracle-xe oracle-free", {"/opt/oracle/oradata"}},
-	{"cockroach", {"/cockroach/cockroach-data"}},
-	{"influxdb", {"/var/lib/influxdb", "/var/lib/influxdb2", "/var/lib/influxdb3"}},
-	{"couchdb couchbase", {"/opt/couchdb/data", "/opt/couchbase/var"}},
-	{"minio neo4j", {"/data", "/bitnami/minio/data"}},
-};
+#include "stores/store.h"
 
 /* Applications mount these for their own purposes. */
 static const char common_folders[] =
@@ -75,15 +40,11 @@ void data_store_variable(const char *key, const char *value, struct text_list *o
 }
 
 /* An image that the project builds is known by the name of its service. */
-static bool data_store_has_image(const struct data_store *d, const struct service *s)
+static const struct store *data_store_of(const struct service *s)
 {
-	const char *last = s->has_build || !s->spec.image ? s->name
-							  : path_last(s->spec.image);
-	char *name = last ? xstrndup(last, strcspn(last, ":@")) : NULL;
-	bool has = name && word_list_has(d->images, name);
+	const char *name = s->has_build || !s->spec.image ? s->name : s->spec.image;
 
-	free(name);
-	return has;
+	return name ? store_of_image(name) : NULL;
 }
 
 static void data_store_read_command(const struct service *s, struct text_list *out)
@@ -109,19 +70,14 @@ static void data_store_read_command(const struct service *s, struct text_list *o
 static bool data_store_add_usual(const struct service *s, const char *target,
 				 struct text_list *out)
 {
-	bool is_store = false;
+	const struct store *own = data_store_of(s), *d;
 
-	for (size_t i = 0; i < ARRAY_LEN(data_stores); i++) {
-		const struct data_store *d = &data_stores[i];
-		bool has_image = data_store_has_image(d, s);
-
-		is_store |= has_image;
+	for (size_t i = 0; (d = store_at(i)); i++)
 		for (const char *const *f = d->folders; *f; f++)
-			if (has_image || (!word_list_has(common_folders, *f) &&
-					  !word_list_has(common_folders, target)))
+			if (d == own || (!word_list_has(common_folders, *f) &&
+					 !word_list_has(common_folders, target)))
 				text_list_add(out, *f);
-	}
-	return is_store;
+	return own != NULL;
 }
 
 static void data_store_find_files(const char *source, const char *target,

@@ -58,10 +58,10 @@ static bool outside_is_broker(const struct compose *c, const struct service *s)
 }
 
 /* By its image; NULL: it is no database. */
-static const struct store_kind *outside_database_kind(const struct service *s)
+static const struct store *outside_database_kind(const struct service *s)
 {
-	const struct store_kind *kind = s->spec.image ? store_kind_of_name(s->spec.image)
-						      : NULL;
+	const struct store *kind = s->spec.image ? store_kind_of_name(s->spec.image)
+						 : NULL;
 
 	return kind && kind->port && kind->port != USUAL_KAFKA_PORT ? kind : NULL;
 }
@@ -69,7 +69,7 @@ static const struct store_kind *outside_database_kind(const struct service *s)
 /* A database in the host's network publishes nothing: it has its usual port, or one that its settings have. */
 static bool outside_database_listens(const struct service *s, int port)
 {
-	const struct store_kind *kind = outside_database_kind(s);
+	const struct store *kind = outside_database_kind(s);
 	char number[16], *text;
 	bool does;
 
@@ -93,7 +93,7 @@ static bool outside_port_is_own(const struct outside_search *x, int port)
 			continue;
 		for (size_t i = 0; i < s->spec.n_ports; i++) {
 			uint16_t own = s->spec.ports[i].host_port;
-			const struct store_kind *kind = store_kind_of_port(own);
+			const struct store *kind = store_kind_of_port(own);
 
 			if (port ? own == port : kind && kind->port != USUAL_KAFKA_PORT)
 				return true;

@@ -3,12 +3,9 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/word_list.h"
+#include "stores/store.h"
 
 /* The names of their images. */
-#define DATABASE_IMAGES \
-	"postgres postgresql postgis timescaledb pgvector mysql mysql-server mariadb percona mongo mongodb"
-#define STORE_IMAGES \
-	"elasticsearch opensearch cassandra scylla clickhouse-server influxdb neo4j couchdb cockroach minio"
 #define KAFKA_UI_IMAGES "kafka-ui akhq kafdrop kowl control-center kafka-manager cmak"
 #define TOOL_IMAGES \
 	"schema-registry kafka-exporter prometheus grafana pgadmin4 adminer phpmyadmin mongo-express zookeeper"
@@ -29,6 +26,15 @@ static bool service_is_one_of(const struct service *s, const char *images)
 	return is;
 }
 
+static enum store_use service_store_use(const struct service *s)
+{
+	const struct store *store = s->spec.image && !s->has_build
+					    ? store_of_image(s->spec.image)
+					    : NULL;
+
+	return store ? store->use : STORE_IS_BESIDE;
+}
+
 /* Also an image of the user's own that is named after one, and is set up like the official ones. */
 bool service_is_database(const struct service *s)
 {
@@ -38,15 +44,21 @@ bool service_is_database(const struct service *s)
 		has_login |= word_list_has(
 			"POSTGRES_PASSWORD POSTGRES_HOST_AUTH_METHOD MYSQL_ROOT_PASSWORD MARIADB_ROOT_PASSWORD MYSQL_RANDOM_ROOT_PASSWORD MARIADB_RANDOM_ROOT_PASSWORD",
 			s->env[i].key);
-	return service_is_one_of(s, DATABASE_IMAGES) ||
+	return service_store_use(s) == STORE_IS_DATABASE ||
 	       (has_login && !s->n_depends && s->spec.image &&
 		(strstr(s->spec.image, "postgres") || strstr(s->spec.image, "mysql") ||
 		 strstr(s->spec.image, "mariadb")));
 }
 
-bool service_is_redis(const struct service *s)
+bool service_is_only_searched(const struct service *s)
 {
-	return service_is_one_of(s, "redis redis-stack redis-stack-server valkey");
+	return service_store_use(s) == STORE_IS_SEARCHED;
+}
+
+bool service_is_proxy(const struct service *s)
+{
+	return service_is_one_of(s,
+				 "nginx traefik haproxy envoy caddy kong httpd apisix");
 }
 
 /* A migration has the image of its database, and ends. */
@@ -62,9 +74,7 @@ bool service_is_awaited_to_end(const struct compose *c, const struct service *s)
 
 bool service_is_store(const struct compose *c, const struct service *s)
 {
-	return (service_is_database(s) || service_is_redis(s) ||
-		service_is_one_of(s, STORE_IMAGES) ||
-		str_mentions(s->spec.image, "mssql/server")) &&
+	return (service_is_database(s) || service_store_use(s) != STORE_IS_BESIDE) &&
 	       !service_is_awaited_to_end(c, s);
 }
 

@@ -9,8 +9,10 @@
 #include "compose/service.h"
 
 bool service_is_database(const struct service *s);
-/* Or Valkey. */
-bool service_is_redis(const struct service *s);
+/* As Redis: `check` looks for ids in it, but does not make it fail. */
+bool service_is_only_searched(const struct service *s);
+/* It only passes requests on. */
+bool service_is_proxy(const struct service *s);
 /* A database, a cache or an index. */
 bool service_is_store(const struct compose *c, const struct service *s);
 bool service_is_awaited_to_end(const struct compose *c, const struct service *s);

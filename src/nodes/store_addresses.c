@@ -20,102 +20,44 @@ enum { STORE_URL_MAX = 2048 };
 
 /* ---- kinds ---- */
 
-/* The first row that fits counts: "KAFKA_SINK_DB_HOST" is a database. */
-static const struct store_kind store_kinds[] = {
-	{"postgres postgresql postgis timescaledb pgvector pg pghost pgsql", 5432},
-	{"mysql mariadb percona", 3306},
-	{"mongo mongodb", 27017},
-	{"redis rediss valkey", 6379},
-	{"sqlserver mssql", 1433},
-	{"oracle", 1521},
-	{"cassandra scylla", 9042},
-	{"clickhouse", 8123},
-	{"elasticsearch opensearch", 9200},
-	{"cockroach cockroachdb", 26257},
-	{"neo4j bolt", 7687},
-	{"memcached", 11211},
-	{"db database datasource jdbc r2dbc connectionstrings", 0},
-	{"kafka redpanda bootstrap bootstrapservers broker brokers plaintext sasl",
-	 USUAL_KAFKA_PORT},
-};
-
 static char store_lower_case(char c)
 {
 	return (char)tolower((unsigned char)c);
 }
 
-/* The next word of "DB_HOST", "db.host2" or "dbHost", in lower case. NULL: there is none. */
-static const char *setting_next_word(const char *p, char word[STORE_NAME_SIZE])
-{
-	size_t n = 0;
-
-	while (*p && !isalpha((unsigned char)*p))
-		p++;
-	if (!*p)
-		return NULL;
-	do
-		word[n++] = store_lower_case(*p++);
-	while (n + 1 < STORE_NAME_SIZE && isalnum((unsigned char)*p) &&
-	       !(isupper((unsigned char)*p) && islower((unsigned char)p[-1])));
-	while (n > 1 && isdigit((unsigned char)word[n - 1]))
-		n--;
-	word[n] = '\0';
-	return p;
-}
-
-static bool setting_has_word(const char *name, const char *words)
-{
-	char word[STORE_NAME_SIZE];
-
-	while ((name = setting_next_word(name, word)))
-		if (word_list_has(words, word))
-			return true;
-	return false;
-}
-
-static bool setting_ends_with_word(const char *name, const char *words)
-{
-	char word[STORE_NAME_SIZE];
-	bool does = false;
-
-	while ((name = setting_next_word(name, word)))
-		does = word_list_has(words, word);
-	return does;
-}
-
 /* "USER_DB_HOST" and "TOKEN_DB_URL" are addresses, "DB_USER" and "MYSQL_ROOT_HOST" are not. */
 static bool setting_is_unrelated(const char *name)
 {
-	return setting_ends_with_word(name, UNRELATED_WORDS) ||
-	       setting_has_word(name, "advertised advertise listen bind jmx root mqtt");
+	return name_ends_with_word(name, UNRELATED_WORDS) ||
+	       name_has_word(name, "advertised advertise listen bind jmx root mqtt");
 }
 
-const struct store_kind *store_kind_of_name(const char *name)
+const struct store *store_kind_of_name(const char *name)
 {
-	for (size_t i = 0; i < ARRAY_LEN(store_kinds); i++)
-		if (setting_has_word(name, store_kinds[i].words))
-			return &store_kinds[i];
+	for (size_t i = 0; store_at(i); i++)
+		if (store_at(i)->words && name_has_word(name, store_at(i)->words))
+			return store_at(i);
 	return NULL;
 }
 
 /* Not 9093, which is also Alertmanager's. */
-const struct store_kind *store_kind_of_port(int port)
+const struct store *store_kind_of_port(int port)
 {
 	if (port % 10000 == USUAL_KAFKA_PORT)
 		port = USUAL_KAFKA_PORT;
-	for (size_t i = 0; port && i < ARRAY_LEN(store_kinds); i++)
-		if (store_kinds[i].port == port)
-			return &store_kinds[i];
+	for (size_t i = 0; port && store_at(i); i++)
+		if (store_at(i)->port == port)
+			return store_at(i);
 	return NULL;
 }
 
-static const struct store_kind *store_kind_of_setting(const char *name)
+static const struct store *store_kind_of_setting(const char *name)
 {
-	const struct store_kind *kind = store_kind_of_name(name);
+	const struct store *kind = store_kind_of_name(name);
 
 	if (kind && kind->port == USUAL_KAFKA_PORT &&
-	    setting_has_word(name, NEIGHBOUR_WORDS) &&
-	    !setting_has_word(name, "bootstrap bootstrapservers brokers"))
+	    name_has_word(name, NEIGHBOUR_WORDS) &&
+	    !name_has_word(name, "bootstrap bootstrapservers brokers"))
 		return NULL;
 	return kind;
 }
@@ -220,14 +162,14 @@ static const char *url_skip_credentials(const char *p)
 static const char *store_scan_url(const struct store_scan *s, const char *scheme,
 				  const char *p)
 {
-	const struct store_kind *kind = store_kind_of_name(scheme);
+	const struct store *kind = store_kind_of_name(scheme);
 	struct store_address a;
 	const char *end;
 
-	if (!kind && setting_has_word(scheme, "ssl tcp"))
+	if (!kind && name_has_word(scheme, "ssl tcp"))
 		kind = store_kind_of_setting(s->key);
 	p = url_skip_credentials(p);
-	while (!setting_has_word(scheme, "sqlite file unix") &&
+	while (!name_has_word(scheme, "sqlite file unix") &&
 	       (end = store_read_address(p, &a))) {
 		a.kind = kind ? kind : store_kind_of_port(a.port);
 		store_scan_report(s, &a);
@@ -255,8 +197,7 @@ static int store_port_behind(const char *p)
 }
 
 /* "host=db dbname=shop", "Server=db;Database=shop", "psql -h db": the line around `at` tells what the host is. */
-static const struct store_kind *store_kind_of_line(const struct store_scan *s,
-						   const char *at)
+static const struct store *store_kind_of_line(const struct store_scan *s, const char *at)
 {
 	static const char *const signs[][2] = {
 		{"dbname=", "postgres"}, {"psql ", "postgres"}, {"mysql -", "mysql"},
@@ -278,7 +219,7 @@ static void store_scan_value(const struct store_scan *s, const char *p)
 {
 	struct store_address a;
 	const char *end = store_read_address(p, &a);
-	bool is_host = setting_ends_with_word(s->key, HOST_WORDS) ||
+	bool is_host = name_ends_with_word(s->key, HOST_WORDS) ||
 		       strcmp(s->key, "-h") == 0;
 
 	if (!end || word_list_has("true false yes no on off none null auto", a.host))
@@ -289,7 +230,7 @@ static void store_scan_value(const struct store_scan *s, const char *p)
 		a.port = store_port_behind(end);
 	a.kind = store_kind_of_port(a.port);
 	if (!a.kind &&
-	    (is_host || setting_ends_with_word(s->key, "url urls uri dsn list nodes")))
+	    (is_host || name_ends_with_word(s->key, "url urls uri dsn list nodes")))
 		a.kind = store_kind_of_setting(s->key);
 	if (!a.kind && is_host)
 		a.kind = store_kind_of_line(s, p);

@@ -7,17 +7,12 @@
 #ifndef NODES_STORE_ADDRESSES_H
 #define NODES_STORE_ADDRESSES_H
 
-#include "base/base.h"
+#include "stores/store.h"
 
-enum { STORE_NAME_SIZE = 256, USUAL_KAFKA_PORT = 9092 };
-
-struct store_kind {
-	const char *words; /* in schemes, settings and images */
-	int port;          /* the usual one; 0: none */
-};
+enum { STORE_NAME_SIZE = 256 };
 
 struct store_address {
-	const struct store_kind *kind;
+	const struct store *kind;
 	char setting[STORE_NAME_SIZE]; /* "": unknown */
 	char host[STORE_NAME_SIZE];    /* in lower case */
 	int port;                      /* 0: not given */
@@ -30,7 +25,7 @@ void store_addresses_scan(const char *text, const char *variable, store_address_
 			  void *arg);
 
 /* NULL: none. */
-const struct store_kind *store_kind_of_name(const char *name);
-const struct store_kind *store_kind_of_port(int port);
+const struct store *store_kind_of_name(const char *name);
+const struct store *store_kind_of_port(int port);
 
 #endif

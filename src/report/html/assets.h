@@ -1,16 +1,11 @@
 /*
  * assets.h - files that the program carries for its page: our own style and script, and the chart
- * library where the build could get it. The source is made by embed.sh.
+ * library where the build could get it.
  */
 #ifndef REPORT_HTML_ASSETS_H
 #define REPORT_HTML_ASSETS_H
 
-#include "base/base.h"
-
-struct asset {
-	const unsigned char *bytes;
-	size_t len; /* 0: it was not there when this was built */
-};
+#include "base/asset.h"
 
 extern const struct asset asset_page_css, asset_page_js, asset_inspector_js,
 	asset_labels_js, asset_player_js;

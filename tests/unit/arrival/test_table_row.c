@@ -27,9 +27,9 @@ TEST(binary_columns_are_decoded)
 	strbuf_release(&column);
 }
 
-static const char *const stored_uuids[] = {"0x5F3A9C016B6340028000000000000212",
-					   "0x019C3A5F636B02408000000000000212",
-					   "0x40026B635F3A9C018000000000000212"};
+static const char *const stored_uuids[] = {
+	"0x5F3A9C016B6340028000000000000212", "0x019C3A5F636B02408000000000000212",
+	"0x40026B635F3A9C018000000000000212", "0x0240636b019c3a5f1202000000000080"};
 
 LOOP_TEST(a_uuid_is_read_in_each_usual_order, ARRAY_LEN(stored_uuids))
 {

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Files as C arrays, for the program to carry: embed.sh NAME=FILE ... prints the source of what
-# report/html/assets.h declares. A file that is absent becomes an empty array. Exit 2: wrong use.
+# Files as C arrays, for the program to carry: embed.sh NAME=FILE ... prints the source of
+# a struct asset for each. A file that is absent becomes an empty array. Exit 2: wrong use.
 set -eu
 
 [ $# -gt 0 ] || {
@@ -8,7 +8,7 @@ set -eu
 	exit 2
 }
 
-echo '#include "report/html/assets.h"'
+echo '#include "base/asset.h"'
 for pair in "$@"; do
 	file=${pair#*=}
 	[ -e "$file" ] || file=/dev/null
