@@ -167,6 +167,7 @@ void findings_release(struct findings *f)
 	for (size_t i = 0; plan && f->phases && i < plan->n_phases; i++)
 		free(f->phases[i].why);
 	free(f->user_waits.at);
+	free(f->pauses.at);
 	for (size_t i = 0; plan && f->workloads && i < plan->n_workloads; i++)
 		release_workload(&f->workloads[i], plan->n_phases);
 	for (size_t i = 0; plan && f->topics && i < plan->n_topics; i++) {

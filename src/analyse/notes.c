@@ -202,10 +202,7 @@ static struct message notes_fatal_error(const struct event *ev)
 
 static void notes_append_event(struct findings *f, const struct event *ev)
 {
-	if (ev->kind == EVENT_NOTE && (fact_id(&ev->fact) == FACT_NO_SECOND_INSTANCE ||
-				       fact_id(&ev->fact) == FACT_TABLES_LISTED ||
-				       fact_id(&ev->fact) == FACT_TABLE_TRANSIENT ||
-				       fact_id(&ev->fact) == FACT_TABLE_WRITTEN))
+	if (ev->kind == EVENT_NOTE && fact_is_for_account(&ev->fact))
 		return;
 	if (ev->kind == EVENT_NOTE && ev->text)
 		notes_append(f, MESSAGE(RECORDED_AT, notes_sentence(ev),

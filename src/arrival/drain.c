@@ -32,6 +32,8 @@ struct drain {
 	/* Such a group has members. */
 	bool awaits_reader, is_poisoned;
 	struct drain_stage stages[STAGES_MAX];
+	/* see drain_keep_counts(); NULL: none */
+	const struct drain *kept;
 	int64_t began_ns, changed_ns, ended_ns;
 	bool is_over, is_drained;
 };
@@ -109,6 +111,15 @@ static bool drain_lacks_alias(const struct drain *d, const struct drain_stage *s
 	return false;
 }
 
+static void drain_restore_counts(const struct drain *d, struct drain_stage *s)
+{
+	const struct stage_reader *then = d->kept ? &d->kept->stages[s - d->stages].reader
+						  : NULL;
+
+	for (size_t seq = 0; then && seq < then->n_seqs && seq < s->reader.n_seqs; seq++)
+		s->reader.counts[seq] = then->counts[seq];
+}
+
 /* Has anything changed? So it has if the stage is back: nothing could arrive while it was away. */
 static bool drain_read_stage(const struct drain *d, struct drain_stage *s)
 {
@@ -119,6 +130,7 @@ static bool drain_read_stage(const struct drain *d, struct drain_stage *s)
 	s->is_away = stage_read(&s->reader, d->plan->drain_timeout_ns, &s->failure) < 0;
 	if (s->is_away)
 		return false;
+	drain_restore_counts(d, s);
 	s->digest = drain_tally(d, s);
 	if (d->requests.assigned.has_repetitions)
 		(void)err_set(&s->failure, CODE_NOT_READ,
@@ -232,20 +244,48 @@ void drain_read_stages(struct drain *d)
 		     d->ended_ns - d->began_ns >= d->plan->drain_timeout_ns;
 }
 
-void drain_catch_up(struct drain *d)
+/* Ids that were lost earlier do not come any more. But the last ones may wait for a relay that polls rarely. */
+static bool drain_lacks_last(const struct drain *d)
 {
-	for (;;) {
-		int64_t from_ns = clock_now(d->context->clock);
-		bool is_whole = true;
+	size_t seq = d->requests.len;
+	bool lacks = false;
 
-		drain_read_stages(d);
-		for (size_t i = 0; i < d->plan->n_arrives; i++)
-			is_whole = is_whole && !d->stages[i].missing;
-		if (is_whole || d->is_over || atomic_load(d->context->cancel) ||
-		    (!d->awaits_reader && d->changed_ns < from_ns))
-			return;
-		stage_pause(d->context, DRAIN_PAUSE_NS);
-	}
+	while (seq > 0 && !d->requests.at[seq - 1].is_accepted)
+		seq--;
+	for (size_t i = 0; seq && i < d->plan->n_arrives; i++)
+		lacks |= drain_lacks(d, &d->stages[i], seq - 1);
+	for (size_t i = 0; lacks && i < d->beside.len; i++)
+		lacks = !d->beside.at[i]->reader.counts[seq - 1];
+	return lacks;
+}
+
+bool drain_catch_up(struct drain *d, bool is_thorough)
+{
+	int64_t from_ns = clock_now(d->context->clock);
+	bool is_whole = true;
+
+	drain_read_stages(d);
+	for (size_t i = 0; i < d->plan->n_arrives; i++)
+		is_whole = is_whole && !d->stages[i].missing;
+	return is_whole || d->is_over ||
+	       (!is_thorough && !d->awaits_reader && d->changed_ns < from_ns &&
+		!drain_lacks_last(d));
+}
+
+bool drain_has_finished(const struct drain *d)
+{
+	bool has = !d->is_over || d->is_drained;
+
+	for (size_t i = 0; i < d->plan->n_arrives; i++)
+		has &= !d->stages[i].is_away;
+	for (size_t seq = 0; seq < d->requests.len; seq++)
+		has &= !d->is_uncommitted[seq];
+	return has;
+}
+
+void drain_keep_counts(struct drain *d, const struct drain *earlier)
+{
+	d->kept = earlier;
 }
 
 void drain_note_poison(struct drain *d)
@@ -309,8 +349,46 @@ static void drain_write_row(const struct drain *d, struct stream *rows, size_t s
 				       .stage = (uint16_t)stage});
 }
 
+struct drain_keyed {
+	uint64_t key;
+	size_t seq;
+};
+
+static int drain_compare_keys(const void *left, const void *right)
+{
+	const struct drain_keyed *a = left, *b = right;
+
+	return a->key != b->key ? (a->key > b->key) - (a->key < b->key)
+				: (a->seq > b->seq) - (a->seq < b->seq);
+}
+
+/* The number of a key is that of its first request, so nothing of the key is recorded. */
+static void drain_write_ranks(const struct drain *d, struct stream *rows, size_t stage)
+{
+	const struct stage_reader *r = &d->stages[stage].reader;
+	struct drain_keyed *all = xcalloc(r->n_seqs + 1, sizeof(*all));
+	size_t n = 0;
+
+	for (size_t seq = 0; r->ranks && seq < r->n_seqs; seq++)
+		if (r->counts[seq] && r->ranks[seq].key)
+			all[n++] = (struct drain_keyed){r->ranks[seq].key, seq};
+	qsort(all, n, sizeof(*all), drain_compare_keys);
+	for (size_t i = 0, first = 0; i < n; i++) {
+		first = all[i].key == all[first].key ? first : i;
+		if (first == i && (i + 1 == n || all[i + 1].key != all[i].key))
+			continue;
+		drain_write_row(d, rows, ARRIVED_KEY + stage, all[i].seq,
+				(uint32_t)all[first].seq + 1);
+		drain_write_row(d, rows, ARRIVED_RANK + stage, all[i].seq,
+				(uint32_t)r->ranks[all[i].seq].ordinal);
+	}
+	free(all);
+}
+
 void drain_write_rows(const struct drain *d, struct stream *rows)
 {
+	for (size_t i = 0; i < d->plan->n_arrives; i++)
+		drain_write_ranks(d, rows, i);
 	for (size_t seq = 0; seq < d->requests.len; seq++) {
 		for (size_t i = 0; i < d->plan->n_arrives; i++) {
 			const struct stage_reader *r = &d->stages[i].reader;

@@ -24,8 +24,13 @@ struct drain *drain_new(const struct stage_context *context,
 void drain_free(struct drain *d); /* takes NULL */
 
 void drain_read_stages(struct drain *d);
-/* Returns as soon as none of its requests is on its way any more, while others are still being sent. */
-void drain_catch_up(struct drain *d);
+/* One more reading. True: none of its requests seems to be on its way any more, or the wait is over. With `is_thorough`, a missing id
+ * is given the whole quiet time. */
+bool drain_catch_up(struct drain *d, bool is_thorough);
+/* After that: has the wait ended with all stages read, and with no id that a group or an outbox still holds? */
+bool drain_has_finished(const struct drain *d);
+/* The ids that `earlier` has keep its counts, whatever happens to them later. It is borrowed. */
+void drain_keep_counts(struct drain *d, const struct drain *earlier);
 /* Readers may be stuck for good from now on, so that ids which wait for them do not prolong the wait. */
 void drain_note_poison(struct drain *d);
 /* Returns when the wait of each one is over, or when it is cancelled. No quiet time begins before `since_ns`. */

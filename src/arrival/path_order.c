@@ -182,6 +182,11 @@ static int survey_parent(const struct path_survey *s, const struct surveyed_plac
 					   : survey_first_topic(s);
 }
 
+static bool text_equals(const char *a, const char *b)
+{
+	return a && b && strcmp(a, b) == 0;
+}
+
 /* Of a table: the only reader of its topic, or else the writer of the first one. NULL: unknown. */
 static const char *survey_table_writer(const struct path_survey *s, int parent)
 {
@@ -190,7 +195,8 @@ static const char *survey_table_writer(const struct path_survey *s, int parent)
 
 	/* The relay of an outbox may be another process than the one that fills it. */
 	if (parent == FROM_REQUEST && before >= 0 &&
-	    (s->has_several_programs || s->at[before].has_no_lock))
+	    (s->has_several_programs || s->at[before].has_no_lock ||
+	     (s->entry && !text_equals(s->entry, s->at[first].plan.by))))
 		return NULL;
 	if (parent == FROM_REQUEST)
 		return first < 0 ? NULL : s->at[first].plan.by;
@@ -206,7 +212,9 @@ static int survey_only_source(const struct path_survey *s, const struct surveyed
 	int first = survey_first_topic(s), source = FROM_REQUEST;
 	const char *entry = first < 0 ? NULL : s->at[first].plan.by;
 	bool is_known = entry && p->plan.by;
-	size_t ways = !begins_in_kafka && is_known && strcmp(entry, p->plan.by) == 0;
+	size_t ways = !begins_in_kafka && is_known &&
+		      (text_equals(entry, p->plan.by) ||
+		       text_equals(s->entry, p->plan.by));
 
 	if (table_is_unlocked_outbox(s, p))
 		return FROM_REQUEST;

@@ -1,10 +1,10 @@
 #include "arrival/path_survey.h"
 
 #include "arrival/stage_roles.h"
-#include "arrival/table_script.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "model/plan/path.h"
+#include "stores/script.h"
 
 /* The times of a hold are known to within this. */
 #define HOLD_ERROR_NS (150 * NS_PER_MS)
@@ -219,10 +219,63 @@ static void path_survey_take(struct path_survey *s, const struct place *p,
 	s->at[s->len++] = taken;
 }
 
+/* ---- branches that a healthy application takes, such as its topic for rejects ---- */
+
+static bool place_has_few(const struct place *p, const struct sent_requests *sent)
+{
+	struct sample s = place_sample(p, sent);
+
+	return p->plan.kind == STAGE_TOPIC && s.found && 2 * s.found < s.ids;
+}
+
+/* A copy of the requests in which those that took a branch are not accepted. The caller frees `at`. */
+static struct sent_requests survey_without_branches(const struct places *all)
+{
+	struct sent_requests rest = *all->requests;
+
+	rest.at = xcalloc(rest.len + 1, sizeof(*rest.at));
+	for (size_t seq = 0; seq < rest.len; seq++)
+		rest.at[seq] = all->requests->at[seq];
+	for (size_t i = 0; i < all->len; i++) {
+		bool is_branch = place_has_few(all->at[i], all->requests);
+
+		for (size_t seq = 0; is_branch && seq < rest.len; seq++)
+			rest.at[seq].is_accepted &= !all->at[i]->reader.counts[seq];
+	}
+	return rest;
+}
+
+/* Has it all requests that took no branch, but not the others? */
+static bool place_has_only(const struct place *p, const struct sent_requests *rest,
+			   const struct sent_requests *all)
+{
+	struct sample of_rest = place_sample(p, rest), of_all = place_sample(p, all);
+
+	return of_rest.ids && of_rest.found == of_rest.ids && of_all.found < of_all.ids;
+}
+
+static void path_survey_take_all(struct path_survey *s, const struct places *all,
+				 size_t room)
+{
+	static const enum stage_kind kinds[] = {STAGE_TOPIC, STAGE_TABLE};
+	struct sent_requests rest = survey_without_branches(all);
+	bool has_branch = false;
+
+	for (size_t i = 0; i < all->len; i++)
+		has_branch |= place_has_only(all->at[i], &rest, all->requests);
+	for (size_t k = 0; k < ARRAY_LEN(kinds); k++)
+		for (size_t i = 0; i < all->len; i++)
+			if (all->at[i]->plan.kind == kinds[k] &&
+			    !(has_branch && place_has_few(all->at[i], all->requests)))
+				path_survey_take(s, all->at[i],
+						 has_branch ? &rest : all->requests,
+						 room);
+	free(rest.at);
+}
+
 void path_survey_find(struct path_survey *s, const struct stage_context *c,
 		      const struct workload_plan *w, const struct sent_requests *sent)
 {
-	static const enum stage_kind kinds[] = {STAGE_TOPIC, STAGE_TABLE};
 	int64_t until_ns = clock_now(c->clock) + SURVEY_NS;
 	struct places all = {.context = c, .requests = sent};
 
@@ -233,11 +286,7 @@ void path_survey_find(struct path_survey *s, const struct stage_context *c,
 		stage_pause(c, SURVEY_PAUSE_NS);
 	path_survey_read_further(&all, w);
 	s->n_requests = sent->len;
-	for (size_t k = 0; k < ARRAY_LEN(kinds); k++)
-		for (size_t i = 0; i < all.len; i++)
-			if (all.at[i]->plan.kind == kinds[k])
-				path_survey_take(s, all.at[i], sent,
-						 STAGES_MAX - w->n_arrives);
+	path_survey_take_all(s, &all, STAGES_MAX - w->n_arrives);
 	places_release(&all);
 }
 

@@ -37,6 +37,8 @@ struct path_survey {
 	size_t n_requests;
 	/* The application has several programs on this machine, whose connections to a database look alike. */
 	bool has_several_programs;
+	/* The service that takes the requests; NULL: unknown. Borrowed. */
+	const char *entry;
 };
 
 void path_survey_find(struct path_survey *s, const struct stage_context *c,

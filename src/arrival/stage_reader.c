@@ -1,7 +1,7 @@
 #include "arrival/stage_reader.h"
 
+#include "arrival/table_filter.h"
 #include "arrival/table_row.h"
-#include "arrival/table_script.h"
 #include "base/http_target.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -10,6 +10,7 @@
 #include "load/drivers/request_service.h"
 #include "load/topic_scan.h"
 #include "model/run/client_habits.h"
+#include "stores/script.h"
 
 #define FIND_SERVICE_NS (5 * NS_PER_S)
 #define HOLD_LIMIT_NS   (30 * NS_PER_S)
@@ -39,6 +40,8 @@ static void stage_on_id(void *arg, uint32_t seq)
 		r->last_digest[seq] = r->digest;
 	}
 	r->dead_letters += r->is_dead_letter;
+	if (r->ranks && !r->ranks[seq].ordinal)
+		r->ranks[seq] = (struct id_rank){r->key, r->read};
 	r->counts[seq] += r->counts[seq] < UINT32_MAX;
 	if (r->positions)
 		r->positions[seq] = r->position;
@@ -66,6 +69,7 @@ void stage_reader_init(struct stage_reader *r, const struct stage_context *conte
 		return;
 	r->topic = topic_scan_new(context->topology, context->clock, plan->target, true);
 	r->positions = xcalloc(n_seqs + 1, sizeof(*r->positions));
+	r->ranks = xcalloc(n_seqs + 1, sizeof(*r->ranks));
 }
 
 void stage_reader_release(struct stage_reader *r)
@@ -75,6 +79,7 @@ void stage_reader_release(struct stage_reader *r)
 	free(r->last_digest);
 	free(r->counts);
 	free(r->positions);
+	free(r->ranks);
 	free(r->is_marked_failed);
 	free(r->table);
 	strbuf_release(&r->line);
@@ -156,6 +161,9 @@ static void stage_on_record(void *arg, const struct kmessage *m)
 	r->read++;
 	r->position = (struct id_position){m->partition, m->offset,
 					   kmessage_timestamp(m, &is_append_time)};
+	r->key = m->key_len ? stage_digest((uint64_t)m->partition << 32 | 1, m->key,
+					   m->key_len)
+			    : 0;
 	r->is_dead_letter = record_is_dead_letter(m, r->plan->target);
 	r->digest = stage_digest(stage_digest(1, m->key, m->key_len), m->value,
 				 m->value_len);
@@ -289,6 +297,14 @@ static int stage_run_in_service(const struct stage_reader *r,
 				     e);
 }
 
+/* A longer TTL can neither have ended in the run so far, nor end in the rest of it. */
+static int64_t stage_ttl_horizon_ns(const struct stage_context *c)
+{
+	int64_t now_ns = clock_now(c->clock);
+
+	return c->longest_run_ns - now_ns > now_ns ? c->longest_run_ns - now_ns : now_ns;
+}
+
 static int stage_call_table(const struct stage_reader *r, const char *function,
 			    struct streamed_command command, int *out_code,
 			    struct strbuf *errors, struct err *e)
@@ -298,7 +314,8 @@ static int stage_call_table(const struct stage_reader *r, const char *function,
 					     ? (struct table_filter){.form = "",
 								     .keys = xstrdup("")}
 					     : table_filter_make(&r->series, r->assigned);
-	char *script = table_script();
+	char *script = store_reading_script();
+	char *horizon = xasprintf("%.0f", ns_to_s(stage_ttl_horizon_ns(r->context)));
 	const char *const argv[] = {"sh",
 				    "-c",
 				    script,
@@ -309,6 +326,7 @@ static int stage_call_table(const struct stage_reader *r, const char *function,
 				    filter.form,
 				    filter.keys,
 				    filter.part,
+				    horizon,
 				    NULL};
 	int rc;
 
@@ -317,6 +335,7 @@ static int stage_call_table(const struct stage_reader *r, const char *function,
 	rc = stage_run_in_service(r, &command, out_code, errors, e);
 	free(filter.keys);
 	free(script);
+	free(horizon);
 	return rc;
 }
 

@@ -26,12 +26,22 @@ struct stage_context {
 	/* The run and its directory, for logs. */
 	struct record *record;
 	const char *dir;
+	/* plan_longest_ns() */
+	int64_t longest_run_ns;
 };
 
 /* The last record of a topic that has an id. */
 struct id_position {
 	int32_t partition;
 	int64_t offset, timestamp_ms;
+};
+
+/* The first record of a topic that has an id. */
+struct id_rank {
+	/* A digest of its key and partition; 0: it has no key. */
+	uint64_t key;
+	/* It grows with the offset. */
+	int64_t ordinal;
 };
 
 struct stage_reader {
@@ -44,6 +54,7 @@ struct stage_reader {
 	int64_t read;
 	/* of a topic, by sequence number */
 	struct id_position *positions;
+	struct id_rank *ranks;
 	/* of a table, by sequence number: see row_marks_failure() */
 	bool *is_marked_failed;
 	/* of a table: a reading has shown that its rows vanish by design */
@@ -74,6 +85,7 @@ struct stage_reader {
 	/* of that record, and of the current one */
 	uint64_t *last_digest, digest;
 	struct id_position position;
+	uint64_t key;
 	/* Ids that were counted, the last of them, and all that were seen. */
 	uint64_t n_counted, n_seen;
 	uint32_t last_seq;
@@ -108,7 +120,7 @@ const struct watched_group *stage_awaits_group(const struct stage_reader *r,
 
 /* Keeps the writers of a table waiting for TABLE_HOLD_NS, and adds their addresses. Returns when that ended; NEVER: it failed. */
 int64_t stage_hold_table(const struct stage_reader *r, struct text_list *out_writers);
-/* Adds the lines of `writes` (table_script.h). False: the service has no tables that can be read. */
+/* Adds the lines of `writes` (stores/script.h). False: the service has no tables that can be read. */
 bool service_list_writes(const struct stage_context *c, const char *service,
 			 struct text_list *out);
 

@@ -1,16 +1,20 @@
-/* command - the user's own check, by the result that the run has recorded (run/checks.c). */
+/* command, invariant - the user's own check, by the result that the run has recorded (run/checks.c). */
+#include "analyse/findings/phase_name.h"
 #include "expect/busy.h"
+#include "model/plan/action.h"
 
 /* Exit codes of the shell. */
 enum { NOT_EXECUTABLE = 126, NOT_FOUND = 127 };
 /* Of a long command, the beginning is shown. */
 enum { COMMAND_SHOWN = 60 };
 
-static const struct event *check_find(const struct evaluation *j)
+/* The last result before `later`, which may be NULL. */
+static const struct event *check_find(const struct evaluation *j,
+				      const struct event *later)
 {
 	const struct timeline *t = &j->f->run->timeline;
 
-	for (size_t i = 0; i < t->len; i++)
+	for (size_t i = later ? (size_t)(later - t->at) : t->len; i-- > 0;)
 		if (t->at[i].kind == EVENT_CHECK &&
 		    t->at[i].action == j->x - j->plan->expects)
 			return &t->at[i];
@@ -56,12 +60,8 @@ static void check_add(struct evaluation *j, const struct event *ev)
 	evaluation_add(j, &r);
 }
 
-static void evaluate_command(struct evaluation *j, struct message *expected)
+static void check_add_result(struct evaluation *j, const struct event *ev)
 {
-	const struct event *ev = check_find(j);
-
-	*expected = MESSAGE(EXPECT_COMMAND,
-			    check_name(params_text(&j->x->params, "run", "")));
 	if (!ev)
 		evaluation_add_caveat(
 			j, caveat_new(CODE_CHECK_NOT_RUN, MESSAGE_PLAIN(CHECK_MISSING)));
@@ -71,9 +71,65 @@ static void evaluate_command(struct evaluation *j, struct message *expected)
 							    message_recorded(ev->name))));
 	else
 		check_add(j, ev);
-	j->brief = MESSAGE(FAILED_COMMAND,
-			   check_name(params_text(&j->x->params, "run", "")),
-			   j->observed);
+}
+
+static void evaluate_command(struct evaluation *j, struct message *expected)
+{
+	struct message name = check_name(params_text(&j->x->params, "run", ""));
+
+	*expected = MESSAGE(EXPECT_COMMAND, name);
+	check_add_result(j, check_find(j, NULL));
+	j->brief = MESSAGE(FAILED_COMMAND, name, j->observed);
+}
+
+/* The phases with faults within `s`; none: there is none. Work may be left for good after a poison record. */
+static struct message invariant_phases_within(const struct findings *f, struct span s)
+{
+	const struct phase_plan *phases = f->run->header.plan.phases;
+	int first = NO_PHASE, last = NO_PHASE;
+
+	for (const struct action_finding *a = f->actions;
+	     a && a < f->actions + f->n_actions; a++) {
+		if (!a->is_fault || a->phase < 0 || a->traits & ACTION_POISONS ||
+		    a->requested_ns < s.from_ns || a->requested_ns > s.to_ns)
+			continue;
+		first = first == NO_PHASE ? a->phase : first;
+		last = a->phase;
+	}
+	if (first == NO_PHASE)
+		return MESSAGE_NONE;
+	return first == last
+		       ? MESSAGE(INVARIANT_PHASE, message_phase_name(&phases[last]))
+		       : MESSAGE(INVARIANT_PHASES, message_phase_name(&phases[first]),
+				 message_phase_name(&phases[last]));
+}
+
+static bool check_has_broken(const struct event *ev)
+{
+	return ev && !ev->name && ev->exit_code > 0;
+}
+
+static void evaluate_invariant(struct evaluation *j, struct message *expected)
+{
+	struct message name = check_name(params_text(&j->x->params, "run", "")), phases;
+	const struct event *last = check_find(j, NULL), *held = last;
+
+	while (held && held->exit_code != 0)
+		held = check_find(j, held);
+	phases = invariant_phases_within(
+		j->f, (struct span){held ? held->at_ns : 0,
+				    check_has_broken(last) ? last->at_ns : INT64_MAX});
+	*expected = MESSAGE(EXPECT_INVARIANT, name);
+	if (last && last == held && phases.en) {
+		evaluation_add_caveat(j,
+				      caveat_new(CODE_CHECK_NOT_RUN,
+						 MESSAGE(INVARIANT_UNCHECKED, phases)));
+		return;
+	}
+	check_add_result(j, last);
+	if (check_has_broken(last) && phases.en)
+		j->observed = MESSAGE(INVARIANT_BROKE, phases);
+	j->brief = MESSAGE(FAILED_INVARIANT, name, j->observed);
 }
 
 static const struct field command_fields[] = {
@@ -99,3 +155,26 @@ static const struct expect_row command_expectation = {
 	.evaluate = evaluate_command,
 };
 EXPECT_REGISTER(command_expectation)
+
+static const struct field invariant_fields[] = {
+	{"run", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL, "as under `setup`"},
+	{"in", FIELD_TEXT, 0, NULL, NULL, "as under `setup`"},
+	{"timeout", FIELD_DURATION, 0, "30s", NULL, "time limit"},
+	FIELD_END,
+};
+
+static const struct expect_row invariant_expectation = {
+	.name = "invariant",
+	.order = 242,
+	.traits = EXPECT_OWN_SCOPE | EXPECT_ANY_LOAD | EXPECT_IS_INVARIANT,
+	.harm = HARM_INTEGRITY,
+	.bound = BOUND_NONE,
+	.help = "your own check, which must succeed whenever the application has done all its work",
+	.scope = EXPECT_IN_RUN,
+	.fields = invariant_fields,
+	.shorthand = "run",
+	.example = "invariant: ./books-balance.sh",
+	.advice = SEARCH_COMMAND,
+	.evaluate = evaluate_invariant,
+};
+EXPECT_REGISTER(invariant_expectation)

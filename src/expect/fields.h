@@ -34,10 +34,10 @@
 	{                                                              \
 		"at_least", FIELD_INT, 0, NULL, NULL, "minimum number" \
 	}
-#define FIELD_COUNTED_WORKLOAD                                      \
-	{                                                           \
-		"workload", FIELD_TEXT, 0, NULL, NULL,              \
-			"only this workload; default: all together" \
+#define FIELD_COUNTED_WORKLOAD                             \
+	{                                                  \
+		"workload", FIELD_TEXT, 0, NULL, NULL,     \
+			"only this workload; default: all" \
 	}
 
 #endif

@@ -32,8 +32,7 @@ static void evaluate_vanished(struct evaluation *j, struct message *expected)
 
 static const struct field vanished_fields[] = {
 	FIELD_COUNT_LIMITS,
-	{"workload", FIELD_TEXT, 0, NULL, NULL,
-	 "only this producer; default: all together"},
+	{"workload", FIELD_TEXT, 0, NULL, NULL, "only this producer; default: all"},
 	FIELD_END,
 };
 

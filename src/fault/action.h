@@ -67,6 +67,8 @@ struct action_ctx {
 	int phase, action;                      /* written into the events */
 	/* It is no part of a run: conditions are about all topics of the cluster, which may be none. */
 	bool is_single;
+	/* For ACTION_REPLAYS: the requests pause, and the application has done all its work. */
+	bool is_drained;
 
 	/* enum deviation of known_faults.h; shared. NULL: nothing is withheld. */
 	atomic_int *deviation;

@@ -8,6 +8,28 @@
 
 #define EVICT_NS (5 * NS_PER_S)
 
+void application_parts_add(struct application_parts *to,
+			   const struct application_parts *more)
+{
+	text_list_copy(&to->services, &more->services);
+	text_list_copy(&to->programs, &more->programs);
+	to->has_all_programs |= more->has_all_programs;
+}
+
+void application_note_each(const struct action_ctx *ctx,
+			   const struct application_parts *p, enum fact_id fact,
+			   const char *value)
+{
+	for (size_t i = 0; i < p->services.len; i++)
+		action_note(ctx,
+			    fact_new(fact, (const char *const[]){p->services.items[i],
+								 value, NULL}));
+	for (size_t i = 0; i < p->programs.len; i++)
+		action_note(ctx,
+			    fact_new(fact, (const char *const[]){p->programs.items[i],
+								 value, NULL}));
+}
+
 void application_parts_release(struct application_parts *p)
 {
 	text_list_release(&p->services);
@@ -15,10 +37,10 @@ void application_parts_release(struct application_parts *p)
 }
 
 /* A workload that is a service stands for that service. */
-static struct text_list application_exceptions(const struct plan *plan,
-					       const struct action_plan *a)
+static struct text_list application_names(const struct plan *plan,
+					  const struct action_plan *a, const char *key)
 {
-	char *text = xstrdup(params_text(&a->params, "except", "")), *rest = NULL;
+	char *text = xstrdup(params_text(&a->params, key, "")), *rest = NULL;
 	struct text_list names = {0};
 
 	for (char *name = strtok_r(text, ", ", &rest); name;
@@ -33,16 +55,19 @@ static struct text_list application_exceptions(const struct plan *plan,
 
 /* Services that have ended stay down: one that sets something up must not run twice. */
 static int application_list_services(const struct action_ctx *ctx,
+				     const struct action_plan *a,
 				     const struct text_list *except,
 				     struct text_list *out, struct err *e)
 {
+	struct text_list also = application_names(ctx->plan, a, "also");
 	struct ids all = {0};
 	int rc = 0;
 
 	if (ctx->client_services)
 		ctx->client_services(ctx->arg, &all);
 	for (size_t i = 0; i < ctx->topology->n_aux_services; i++)
-		if (plan_service(ctx->plan, ctx->topology->aux_services[i].name))
+		if (plan_service(ctx->plan, ctx->topology->aux_services[i].name) ||
+		    text_list_has(&also, ctx->topology->aux_services[i].name))
 			ids_add_once(&all, ctx->topology->aux_services[i].id);
 	for (size_t i = 0; rc == 0 && i < all.len; i++) {
 		const struct node *n = topology_any_by_id(ctx->topology, all.id[i]);
@@ -54,14 +79,15 @@ static int application_list_services(const struct action_ctx *ctx,
 			text_list_add(out, n->name);
 	}
 	ids_release(&all);
+	text_list_release(&also);
 	return rc;
 }
 
 int application_find_parts(const struct action_ctx *ctx, const struct action_plan *a,
 			   struct application_parts *out, struct err *e)
 {
-	struct text_list except = application_exceptions(ctx->plan, a);
-	int rc = application_list_services(ctx, &except, &out->services, e);
+	struct text_list except = application_names(ctx->plan, a, "except");
+	int rc = application_list_services(ctx, a, &except, &out->services, e);
 
 	out->has_all_programs = true;
 	for (size_t i = 0; ctx->running_members && i < ctx->plan->n_programs; i++) {
@@ -110,9 +136,8 @@ static bool traffic_knows_programs(const struct live_traffic *t)
 }
 
 /* Where the system does not tell programs apart, all of them together are the clients of this machine. */
-static bool application_has_client(const struct application_parts *p,
-				   const struct live_traffic *t,
-				   const struct live_client *c)
+bool application_has_client(const struct application_parts *p,
+			    const struct live_traffic *t, const struct live_client *c)
 {
 	if (c->service)
 		return text_list_has(&p->services, c->service);
@@ -162,8 +187,8 @@ struct text_list application_groups(const struct plan *plan,
 	return groups;
 }
 
-static void application_evict(const struct action_ctx *ctx,
-			      const struct application_parts *p, struct strbuf *text)
+void application_evict(const struct action_ctx *ctx, const struct application_parts *p,
+		       struct strbuf *text)
 {
 	struct live_traffic t = action_copy_traffic(ctx);
 	struct text_list names = application_groups(ctx->plan, p, &t);
@@ -233,12 +258,19 @@ static int application_change_programs(struct chain *s, const char *kind,
 }
 
 /* Programs first, so that they do not crash for want of a service. */
-int application_end(struct chain *s, const char *of_program, const char *of_service,
-		    const struct application_parts *p, struct err *e)
+int application_change(struct chain *s, const char *of_program, const char *of_service,
+		       const struct application_parts *p, struct err *e)
 {
 	if (application_change_programs(s, of_program, p, e) < 0)
 		return -1;
 	return application_change_services(s, of_service, p, e);
+}
+
+int application_start(struct chain *s, const struct application_parts *p, struct err *e)
+{
+	if (application_change_services(s, "start", p, e) < 0)
+		return -1;
+	return application_change_programs(s, "start-client", p, e);
 }
 
 int application_start_again(struct chain *s, const struct action_plan *a,
@@ -248,10 +280,7 @@ int application_start_again(struct chain *s, const struct action_plan *a,
 	/* After a failed step, a member may be alive. */
 	if (!s->failed && action_num(a, "evict"))
 		application_evict(s->ctx, p, text);
-	if (application_change_services(s, "start", p, e) < 0 ||
-	    application_change_programs(s, "start-client", p, e) < 0)
-		return -1;
-	return chain_end(s, e);
+	return application_start(s, p, e) < 0 ? -1 : chain_end(s, e);
 }
 
 /* ---- checks ---- */
@@ -266,20 +295,29 @@ int application_has_parts(struct action_ctx *ctx, const struct action_plan *a,
 	return rc;
 }
 
+static int application_check_names(const struct action_ctx *ctx,
+				   const struct action_plan *a, const char *key,
+				   struct err *e)
+{
+	struct text_list names = application_names(ctx->plan, a, key);
+	int rc = 0;
+
+	for (size_t i = 0; rc == 0 && i < names.len; i++)
+		if (!plan_program(ctx->plan, names.items[i]) &&
+		    !topology_any_by_name(ctx->topology, names.items[i]))
+			rc = err_set(e, CODE_NAME_UNKNOWN,
+				     "'%s': no service or program is called '%s'", key,
+				     names.items[i]);
+	text_list_release(&names);
+	return rc;
+}
+
 int application_check_exceptions(struct action_ctx *ctx, const struct action_plan *a,
 				 struct err *e)
 {
-	struct text_list except = application_exceptions(ctx->plan, a);
-	int rc = 0;
-
-	for (size_t i = 0; rc == 0 && i < except.len; i++)
-		if (!plan_program(ctx->plan, except.items[i]) &&
-		    !topology_any_by_name(ctx->topology, except.items[i]))
-			rc = err_set(e, CODE_NAME_UNKNOWN,
-				     "'except': no service or program is called '%s'",
-				     except.items[i]);
-	text_list_release(&except);
-	return rc;
+	return application_check_names(ctx, a, "except", e) < 0
+		       ? -1
+		       : application_check_names(ctx, a, "also", e);
 }
 
 int application_is_known(const struct plan *plan, const struct action_plan *a,

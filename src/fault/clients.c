@@ -214,8 +214,8 @@ static int scale_group_action(struct action_ctx *ctx, const struct action_plan *
 }
 
 /* What the actions on single clients have in common. */
-#define CLIENT_ROW                                                             \
-	.needs = "a producing or consuming workload", .bounds = client_bounds, \
+#define CLIENT_ROW                                                  \
+	.needs = "a producer or consumer", .bounds = client_bounds, \
 	.shorthand = WORKLOAD_KEY, .fits = client_fits, .on_cluster = client_action
 #define CLIENT_END_ROW                                                                 \
 	.proven = "the client has ended; the report names the partitions that it had", \

@@ -14,7 +14,7 @@ static const struct field command_fields[] = {
 	{"run", FIELD_TEXT, FIELD_REQUIRED, NULL, NULL,
 	 "command for /bin/sh -c (write $ as $$); it must exit with 0"},
 	{"on", FIELD_SELECTOR, 0, HOST, HOST,
-	 "where to run it. host: on this machine, as the user who runs kchaos, with KCHAOS_PROJECT, KCHAOS_NODES, KCHAOS_CONTAINERS and KCHAOS_BOOTSTRAP in the environment; a selector: in the containers of these nodes, one after the other"},
+	 "host: on this machine, as your user, with KCHAOS_PROJECT, KCHAOS_NODES, KCHAOS_CONTAINERS and KCHAOS_BOOTSTRAP set; a selector: in these nodes' containers, in turn"},
 	{"timeout", FIELD_DURATION, 0, "30s", NULL,
 	 "time limit; a command that takes longer is killed"},
 	{"undo", FIELD_TEXT, 0, NULL, NULL,

@@ -70,12 +70,7 @@ static struct group_census deploy_count_members(const struct deployed_reader *x)
 static void deploy_note_single(const struct action_ctx *ctx, const char *name,
 			       const char *why)
 {
-	struct event ev = EVENT(NOTE, clock_now(ctx->clock));
-
-	event_set_fact(&ev, FACT(NO_SECOND_INSTANCE, name, why));
-	if (ctx->emit)
-		ctx->emit(ctx->arg, &ev);
-	event_release(&ev);
+	action_note(ctx, FACT(NO_SECOND_INSTANCE, name, why));
 }
 
 static int deploy_sleep(const struct action_ctx *ctx, int64_t ns, struct err *e)
@@ -263,7 +258,7 @@ static int deploy_end_instance(struct deployed_reader *x, int64_t until_ns, stru
 
 static int deploy_end_all(struct deployment *d, struct chain *s, struct err *e)
 {
-	int rc = application_end(s, "stop-client", "stop", &d->parts, e);
+	int rc = application_change(s, "stop-client", "stop", &d->parts, e);
 	int64_t until_ns = clock_now(d->ctx->clock) + DEPLOY_TAKEOVER_NS;
 
 	for (size_t i = 0; rc == 0 && i < d->parts.services.len; i++)

@@ -29,10 +29,10 @@ enum {
 
 enum engine_change { ENGINE_STOPPED, ENGINE_KILLED, ENGINE_STARTED };
 
-#define ENGINE_NODE                                                                              \
-	{                                                                                        \
-		"node", FIELD_SELECTOR, FIELD_REQUIRED, NULL, NULL,                              \
-			"nodes whose hosts are affected, such as host a, or hosts of controller" \
+#define ENGINE_NODE                                                                      \
+	{                                                                                \
+		"node", FIELD_SELECTOR, FIELD_REQUIRED, NULL, NULL,                      \
+			"their hosts are affected, as in host a, or hosts of controller" \
 	}
 #define ENGINE_TIMEOUT                                                                          \
 	{                                                                                       \
@@ -452,10 +452,10 @@ int undo_engine(struct undo_job *job, struct err *e)
 }
 
 /* Members that stop-engine and kill-engine have in common. */
-#define ENGINE_DOWN_ROW                                                               \
-	.proven = "the Docker daemon does not respond",                               \
-	.undone = "the Docker daemon is started, and the nodes that ran on the host", \
-	.type.fields = engine_down_fields, .shorthand = "node", .type.lasts = true,   \
+#define ENGINE_DOWN_ROW                                                             \
+	.proven = "the Docker daemon does not respond",                             \
+	.undone = "the Docker daemon and its nodes are started",                    \
+	.type.fields = engine_down_fields, .shorthand = "node", .type.lasts = true, \
 	.ends_hosts = true, .suits = engine_suits, .on_cluster = engine_action
 
 static const struct action_row stop_engine_row = {

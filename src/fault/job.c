@@ -139,6 +139,16 @@ struct live_traffic action_copy_traffic(const struct action_ctx *ctx)
 	return ctx->copy_traffic ? ctx->copy_traffic(ctx->arg) : (struct live_traffic){0};
 }
 
+void action_note(const struct action_ctx *ctx, struct fact fact)
+{
+	struct event ev = EVENT(NOTE, clock_now(ctx->clock));
+
+	event_set_fact(&ev, fact);
+	if (ctx->emit)
+		ctx->emit(ctx->arg, &ev);
+	event_release(&ev);
+}
+
 bool job_cancelled(const struct action_ctx *ctx)
 {
 	return ctx->cancel && atomic_load(ctx->cancel);

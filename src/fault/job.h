@@ -110,6 +110,9 @@ void action_await_view(const struct action_ctx *ctx,
 /* Empty without a capture. The caller releases it. */
 struct live_traffic action_copy_traffic(const struct action_ctx *ctx);
 
+/* Records it as a note of the run. Takes the fact. */
+void action_note(const struct action_ctx *ctx, struct fact fact);
+
 bool job_cancelled(const struct action_ctx *ctx);
 
 /* Waits as a selector does. *out: the active controller, -1: none. */

@@ -73,7 +73,7 @@ static const struct action_row partition_row = {
 	.help = "network partition: drop all packets between two groups of nodes, or between nodes and clients",
 	.example = "partition: {node: controller, for: 20s}",
 	.needs = "a helper image with iptables",
-	.proven = "the kernel lists the rules in the node's network namespace",
+	.proven = "the node's kernel lists the rules",
 	.undone = "the rules are removed, and the number of dropped packets is logged",
 	.shorthand = "node",
 	.fits = partition_fits,
@@ -106,7 +106,7 @@ static const struct action_row loss_row = {
 	.help = "packet loss: drop a share of the arriving packets",
 	.example = "loss: {node: kafka2, percent: 20%}",
 	.needs = "a helper image with iptables; kernel: xt_statistic",
-	.proven = "the kernel lists the rules in the node's network namespace",
+	.proven = "the node's kernel lists the rules",
 	.undone = "the rules are removed, and the number of dropped packets is logged",
 	.fits = net_fits,
 	.possible = net_possible,
@@ -134,7 +134,7 @@ static const struct action_row lose_responses_row = {
 	.example = "lose-responses: {node: leader of payments/0, for: 3s}",
 	.needs =
 		"a helper image with iptables, ss and socat; kernel: xt_length, and ipt_REJECT or CONFIG_INET_DIAG_DESTROY",
-	.proven = "the kernel lists the rules in the node's network namespace",
+	.proven = "the node's kernel lists the rules",
 	.undone =
 		"the clients' connections are reset, so that no response arrives late; then the rules are removed, and dropped packets and connections are counted",
 	.shorthand = "node",
@@ -187,7 +187,7 @@ static const struct action_row rate_row = {
 	.example = "rate: {node: kafka2, per_second: 256KiB}",
 	.needs =
 		"a helper image with tc; kernel: sch_tbf, ifb, act_mirred; with `from`: sch_htb",
-	.proven = "the kernel lists the limit in the node's network namespace",
+	.proven = "the node's kernel lists the limit",
 	.undone = "the limit is removed",
 	.bounds = rate_bounds,
 	.fits = rate_fits,
@@ -253,11 +253,10 @@ static const struct bound netem_bounds[] = {
 };
 
 /* What the four have in common. */
-#define NETEM_ROW                                                                  \
-	.needs = "a helper image with tc; kernel: sch_netem",                      \
-	.proven = "the kernel lists the rule in the node's network namespace",     \
-	.undone = "the rule is removed", .bounds = netem_bounds, .fits = net_fits, \
-	.possible = net_possible, NET_ROW
+#define NETEM_ROW                                                                      \
+	.needs = "a helper image with tc; kernel: sch_netem",                          \
+	.proven = "the node's kernel lists the rule", .undone = "the rule is removed", \
+	.bounds = netem_bounds, .fits = net_fits, .possible = net_possible, NET_ROW
 
 static const struct action_row delay_row = {
 	.type.name = "delay",

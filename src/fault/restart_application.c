@@ -1,5 +1,7 @@
 /* restart-application: kills the user's programs and the services that are clients of Kafka, and starts them again. */
-#include "fault/application_parts.h"
+#include "fault/backlog_kill.h"
+#include "fault/reading_parts.h"
+#include "model/plan/expectation.h"
 #include "model/plan/path.h"
 #include "model/plan/program.h"
 
@@ -9,6 +11,8 @@
 static const struct field restart_application_fields[] = {
 	{"hang", FIELD_DURATION, 0, NULL, NULL,
 	 "time for which all running brokers are paused before the kill; they resume before the start"},
+	{"backlog", FIELD_BOOL, 0, "false", NULL,
+	 "only the readers: pause them for 5 s, and kill each at its next commit"},
 	APPLICATION_KEYS,
 	ACTION_AT,
 	FIELD_END,
@@ -36,7 +40,7 @@ static int application_kill_in_hang(struct chain *s, const struct application_pa
 	if (rc == 0)
 		rc = action_sleep(s->ctx, kill_ns, e);
 	if (rc == 0)
-		rc = application_end(s, "kill-client", "kill", p, e);
+		rc = application_change(s, "kill-client", "kill", p, e);
 	if (rc == 0)
 		rc = application_step(s, "unpause", "target", strbuf_text(&nodes), e);
 	strbuf_release(&nodes);
@@ -44,26 +48,35 @@ static int application_kill_in_hang(struct chain *s, const struct application_pa
 	return rc;
 }
 
+static int application_kill_all(struct chain *s, const struct action_plan *a,
+				struct strbuf *text, struct err *e)
+{
+	int64_t hang_ns = action_num(a, "hang");
+	struct application_parts p = {0};
+	int rc = application_find_parts(s->ctx, a, &p, e);
+
+	application_append_names(&p.services, text);
+	application_append_names(&p.programs, text);
+	if (rc == 0)
+		rc = hang_ns ? application_kill_in_hang(s, &p, hang_ns, e)
+			     : application_change(s, "kill-client", "kill", &p, e);
+	if (rc == 0)
+		rc = application_start_again(s, a, &p, text, e);
+	application_parts_release(&p);
+	return rc;
+}
+
 static int restart_application(struct action_ctx *ctx, const struct action_plan *a,
 			       UNUSED struct action_result *r, struct strbuf *text,
 			       struct err *e)
 {
-	int64_t hang_ns = action_num(a, "hang");
-	struct application_parts p = {0};
 	struct chain s;
 	int rc = chain_begin(&s, ctx, e);
 
 	if (rc == 0)
-		rc = application_find_parts(ctx, a, &p, e);
-	application_append_names(&p.services, text);
-	application_append_names(&p.programs, text);
-	if (rc == 0)
-		rc = hang_ns ? application_kill_in_hang(&s, &p, hang_ns, e)
-			     : application_end(&s, "kill-client", "kill", &p, e);
-	if (rc == 0)
-		rc = application_start_again(&s, a, &p, text, e);
+		rc = action_num(a, "backlog") ? kill_readers_in_backlog(&s, a, text, e)
+					      : application_kill_all(&s, a, text, e);
 	chain_release(&s);
-	application_parts_release(&p);
 	return rc;
 }
 
@@ -93,14 +106,33 @@ static bool plan_kills_in_hang_after(const struct plan *p, int phase)
 static int restart_application_has_subject(struct action_ctx *ctx,
 					   const struct action_plan *a, struct err *e)
 {
+	struct reading_parts readers;
+	int rc;
+
 	if (!action_num(a, "hang") && plan_follows_ids_to_one_topic(ctx->plan) &&
+	    !plan_expectation(ctx->plan, EXPECT_IS_INVARIANT) &&
 	    plan_kills_in_hang_after(ctx->plan, ctx->phase) &&
 	    cluster_can(ctx->cluster, &ctx->topology->nodes[0], CAN_PAUSE,
 			&(struct err){0}) == 0)
 		return err_set(
 			e, CODE_NO_EFFECT,
 			"no results of a reader were found, and another kill follows");
-	return application_has_parts(ctx, a, e);
+	if (!action_num(a, "backlog"))
+		return application_has_parts(ctx, a, e);
+	rc = reading_parts_find(ctx, a, &readers, e);
+	reading_parts_release(&readers);
+	return rc;
+}
+
+static int restart_application_fits(const struct plan *plan, const struct action_plan *a,
+				    struct err *e)
+{
+	if (action_num(a, "backlog") &&
+	    (action_num(a, "hang") || !plan->capture || !plan->watch.all_groups))
+		return err_set(
+			e, CODE_ACTION_VALUE,
+			"'backlog' needs 'capture: true' and 'watch: all', and excludes 'hang'");
+	return application_is_known(plan, a, e);
 }
 
 static int restart_application_possible(struct action_ctx *ctx,
@@ -108,7 +140,7 @@ static int restart_application_possible(struct action_ctx *ctx,
 {
 	if (application_check_exceptions(ctx, a, e) < 0)
 		return -1;
-	return action_num(a, "hang")
+	return action_num(a, "hang") || action_num(a, "backlog")
 		       ? cluster_can(ctx->cluster, &ctx->topology->nodes[0], CAN_PAUSE, e)
 		       : 0;
 }
@@ -120,15 +152,15 @@ static const struct action_row restart_application_row = {
 	.type.fields = restart_application_fields,
 	.type.is_chain = true,
 	.type.sentence =
-		{"the application[except: except {except}] killed[hang: after Kafka hung for {hang},] and started again",
-		 "приложение[except:, кроме {except}]: принудительное завершение[hang: после зависания Kafka на {hang}] и запуск"},
+		{"the application[except: except {except}] killed[hang: after Kafka hung for {hang},][backlog: within a backlog,] and started again",
+		 "приложение[except:, кроме {except}]: принудительное завершение[hang: после зависания Kafka на {hang}][backlog: при разборе очереди] и запуск"},
 	.help = "kill the running programs of the scenario and the services that the capture has seen as clients, and start them again",
 	.example = "restart-application: {hang: 2s}",
 	.needs = "a capture, or a workload with `program` or `service`",
 	.proven = "each of them has ended, and runs again",
 	.undone =
 		"services are started again, and brokers resumed, if the action was interrupted",
-	.fits = application_is_known,
+	.fits = restart_application_fits,
 	.bounds = restart_application_bounds,
 	.possible = restart_application_possible,
 	.has_subject = restart_application_has_subject,

@@ -15,7 +15,7 @@ static const struct field storm_fields[] = {
 	{"jitter", FIELD_DURATION, 0, "0s", NULL,
 	 "maximum random delay of each fault, repeatable with the same seed"},
 	{"at_once", FIELD_TEXT, 0, "minority", NULL,
-	 "maximum number of nodes under fault at the same time: minority (of the voters), all, or a number; a fault that would exceed it, or selects no node, is skipped"},
+	 "most nodes under fault at once: minority (of the voters), all, or a number; a fault that would exceed it, or selects no node, is skipped"},
 	{"of", FIELD_LIST, FIELD_REQUIRED, NULL, NULL,
 	 "actions to choose from, each with an optional `weight` beside it"},
 	ACTION_AT,

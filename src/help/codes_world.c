@@ -306,6 +306,7 @@ const struct code_advice advice_world[] = {
 	{CODE_NOT_WATCHED,
 	 "The scenario names a group or topic of your application, under `watch`, in a selector or in an expectation, and the brokers did not report it during the warm-up. The message lists those that they reported.",
 	 "Correct the name. If it is right, see why the application does not use it before the first phase: its output is in the folder `logs` of the run directory."},
+	{CODE_INVARIANT_UNMET, "So it cannot show what a fault does.", "Try it with `kchaos check --rehearse`."},
 	{CODE_ACL_MISSING, "A run writes, reads and deletes topics and groups of its own.", "Add the ACL with kafka-acls.sh. For `watch`, one on the prefix kchaos- is enough."},
 	{0},
 };

@@ -11,12 +11,54 @@
 	  "{0} читает топик повторов и, возможно, выжидает паузу; сократите её на время проверки") \
 	X(TRY_OWN_IDS, "a failed request gets no id from the server; needs an id in the request, without id_from", \
 	  "неудавшийся запрос не получает id от сервера; нужен id в запросе, без id_from") \
-	X(TRY_BYPASSED, "clients wrote to the read-only database, as BEGIN READ WRITE does", \
-	  "клиенты писали в базу, открытую только для чтения, как при BEGIN READ WRITE") \
+	X(TRY_BYPASSED, "the database committed writes although it was set to read-only", \
+	  "база данных фиксировала записи, хотя была открыта только для чтения") \
 	X(APP_CHANGE_THIS_ERROR, "handle this error and try again", \
 	  "обработайте эту ошибку и повторите попытку") \
 	X(APP_CHANGE_NOTHING, "none is needed while all readers skip repetitions, as they did here", \
 	  "не требуется, пока все читатели пропускают повторы, как в этом прогоне") \
+	X(APP_OUT_OF_ORDER, "out of order: {0} {0:request is|requests are} in {1} behind a later one with the same key, such as number {2} behind {3}", \
+	  "нарушен порядок ({1}): запросов позади более позднего с тем же ключом: {0}, например № {2} позади № {3}") \
+	X(APP_NOT_IDEMPOTENT, "not idempotent: {0} {0:row|rows} of `{1}` changed when it got records again", \
+	  "повтор меняет данные: после повторной доставки изменилось строк в `{1}`: {0}") \
+	X(APP_ROW_CHANGED, "such as `{0}` to `{1}`", \
+	  "например `{0}` на `{1}`") \
+	X(APP_ROW_ADDED, "such as the new `{0}`", \
+	  "например появилась `{0}`") \
+	X(APP_ROW_REMOVED, "such as the removed `{0}`", \
+	  "например исчезла `{0}`") \
+	X(APP_REPLAY_ENDED, "not idempotent: it ended when it got records again", \
+	  "повтор меняет данные: после повторной доставки он завершился") \
+	X(APP_UNSEEN_LARGE, "what a replay does to `{0}`, which is too large to compare", \
+	  "что повтор делает с `{0}`: слишком много строк для сравнения") \
+	X(APP_UNSEEN_ONCE, "what a replay does to `{0}`, which changed only at the first of two", \
+	  "что повтор делает с `{0}`: изменения были лишь при первом из двух") \
+	X(APP_UNSEEN_RESTLESS, "what a replay does to `{0}`, which also changes without one", \
+	  "что повтор делает с `{0}`: изменения идут и без него") \
+	X(APP_CHANGE_ORDER, "send the next record of a key only when the last one is acknowledged, also after an error; or let readers ignore older versions", \
+	  "отправляйте следующую запись ключа лишь после подтверждения предыдущей, в том числе после ошибки; или пусть читатели пропускают старые версии") \
+	X(APP_CHANGE_INBOX, "store the id of each record in the transaction of its change, and skip a record whose id is there", \
+	  "сохраняйте идентификатор записи в одной транзакции с изменением и пропускайте запись, если он уже есть") \
+	X(BUG_OUT_OF_ORDER, "out of order", \
+	  "нарушение порядка") \
+	X(BUG_NOT_IDEMPOTENT, "changes at a replay", \
+	  "изменения при повторе") \
+	X(TRY_KEYS, "needs the placeholder key, in braces, where the request gives the record's key", \
+	  "нужна подстановка key в фигурных скобках там, где запрос задаёт ключ записи") \
+	X(TRY_SAME_KEY, "no two requests in a row had the same key in a topic", \
+	  "в топиках нет двух запросов подряд с одним ключом") \
+	X(TRY_OWN_TOPIC, "order is judged only in topics that the application writes", \
+	  "порядок проверяется только в топиках, которые пишет приложение") \
+	X(TRY_BACKLOG, "needs a kill right after a commit within a backlog", \
+	  "нужно завершить читателя сразу после фиксации, пока он навёрстывает отставание") \
+	X(TRY_REPLAY, "the replay did not take place", \
+	  "повторная доставка не состоялась") \
+	X(TRY_NOT_REPLAYED, "a reader was not seen to commit the records again", \
+	  "не видно, чтобы читатель снова зафиксировал записи") \
+	X(TRY_TRANSACTIONS, "readers with transactions get no record twice", \
+	  "читатели с транзакциями не получают записи дважды") \
+	X(TRY_STORE_UNREAD, "no store could be compared", \
+	  "ни одно хранилище не удалось сравнить") \
 	X(APP_DUAL_WRITE, "dual write: {0} failed {0:request is|requests are} in one place only, the first in {1} but not in {2}", \
 	  "двойная запись: неудавшихся запросов, записанных не везде: {0}; первый есть здесь: {1}, но не здесь: {2}") \
 	X(APP_UNCHECKED_WRITE, "accepted, but not written to {0}", \

@@ -32,6 +32,18 @@
 	  "отложено в {1}: {0}") \
 	X(ARRIVAL_ON_THEIR_WAY, "{0} {0:id was|ids were} still on the way at the end: in an outbox, or not committed in a topic", \
 	  "к концу ещё в пути, то есть в таблице исходящих или не зафиксировано в топике: {0}") \
+	X(EXPECT_OUT_OF_ORDER, "{0} requests out of order", \
+	  "запросов не по порядку: {0}") \
+	X(OUT_OF_ORDER_SEEN, "{0} {0:request is|requests are} out of order", \
+	  "запросов не по порядку: {0}") \
+	X(EXPECT_IDEMPOTENT, "records that come again change no store", \
+	  "повторная доставка не меняет хранилища") \
+	X(IDEMPOTENT_SEEN, "the replay changed nothing", \
+	  "повторная доставка ничего не изменила") \
+	X(IDEMPOTENT_NOT, "not idempotent: {0}", \
+	  "повтор меняет данные: {0}") \
+	X(ARRIVAL_LETTERS_JUMP, "set aside: {0} of {1} before the first fault, but {2} of {3} in '{4}'", \
+	  "отложено: {0} из {1} до первого отказа, но {2} из {3} в фазе «{4}»") \
 	X(EXPECT_DUAL_WRITES, "{0} failed requests written to only some places", \
 	  "неудавшихся запросов, записанных не везде: {0}") \
 	X(DUAL_WRITES_SEEN, "{0} failed {0:request was|requests were} written to only some places", \

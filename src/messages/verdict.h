@@ -161,6 +161,18 @@
 	  "команда не завершилась за {0} и была остановлена принудительно") \
 	X(CHECK_NOT_STARTED, "the command could not be run: {0}", "команду не удалось выполнить: {0}") \
 	X(CHECK_NOT_FOUND, "the shell did not find a program, or could not execute it", "оболочка не нашла программу или не смогла её запустить") \
+	X(EXPECT_INVARIANT, "'{0}' holds whenever all work is done", \
+	  "`{0}` выполняется всякий раз, когда вся работа сделана") \
+	X(INVARIANT_PHASE, "'{0}'", \
+	  "фазы «{0}»") \
+	X(INVARIANT_PHASES, "the phases from '{0}' to '{1}'", \
+	  "фаз от «{0}» до «{1}»") \
+	X(INVARIANT_BROKE, "it broke after {0}", \
+	  "нарушен после {0}") \
+	X(INVARIANT_UNCHECKED, "the application did not finish its work after {0}, so the command was not run", \
+	  "приложение не закончило работу после {0}, поэтому команда не выполнялась") \
+	X(FAILED_INVARIANT, "invariant '{0}': {1}", \
+	  "инвариант `{0}`: {1}") \
 	X(CHECK_MISSING, "the run ended before the command", "прогон закончился раньше команды") \
 	/* the verdict */ \
 	X(UNSERVED_IN, "in '{0}' it expected {1}, and observed {2}", "в фазе «{0}» ожидалось: {1}; наблюдалось: {2}") \

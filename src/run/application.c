@@ -77,6 +77,13 @@ static void application_find_ended(struct running_scenario *r)
 	application_add_ended_programs(r, ended);
 }
 
+size_t running_count_ended(struct running_scenario *r)
+{
+	r->ended_seen_ns = 0;
+	application_find_ended(r);
+	return r->client_waits.ended.len;
+}
+
 void running_note_clients(struct running_scenario *r)
 {
 	struct live_traffic traffic = application_traffic(r, &r->client_waits);

@@ -1,4 +1,4 @@
-/* checks.c - runs the commands of the expectations `command`, and records their results for expect/command.c. */
+/* checks.c - runs the commands of the expectations `command` and `invariant`, and records their results. */
 #include "run/running.h"
 
 #include "base/mem.h"
@@ -7,6 +7,9 @@
 
 struct check_task {
 	struct host_job job;
+	struct cluster *cluster;
+	/* in whose container it runs; NULL: on this machine */
+	const struct node *service;
 	struct strbuf output;
 	struct err err;
 	int exit_code, rc;
@@ -15,41 +18,61 @@ struct check_task {
 static void check_thread(void *arg)
 {
 	struct check_task *t = arg;
+	const char *const argv[] = {"/bin/sh", "-c", t->job.script, NULL};
 
-	t->rc = host_run(&t->job, &t->exit_code, &t->output, &t->err);
+	t->rc = t->service ? cluster_exec(t->cluster, t->service, argv, t->job.timeout_ns,
+					  &t->exit_code, &t->output, &t->err)
+			   : host_run(&t->job, &t->exit_code, &t->output, &t->err);
 }
 
-static void check_record(struct running_scenario *r, size_t expectation,
-			 const struct check_task *t, int64_t begin_ns)
+int running_call_check(struct running_scenario *r, size_t expectation, struct event *out,
+		       struct err *e)
 {
-	struct event ev = EVENT(CHECK, clock_now(&r->clock));
+	const struct params *p = &r->plan->expects[expectation].params;
+	const char *service = params_text(p, "in", NULL);
+	struct pair_list variables = {0};
+	atomic_bool cancel = false;
+	struct check_task t = {
+		.job = {.script = params_text(p, "run", ""),
+			.timeout_ns = params_num(p, "timeout", 0),
+			.cancel = &cancel,
+			.topology = r->topology,
+			.variables = &variables},
+		.cluster = r->cluster,
+		.service = service ? topology_any_by_name(r->topology, service) : NULL};
+	int64_t begin_ns = clock_now(&r->clock);
+	int rc = 0;
 
-	ev.action = (int)expectation;
-	ev.late_ns = ev.at_ns - begin_ns;
-	ev.exit_code = t->rc == 0 ? t->exit_code : -1;
-	ev.text = host_last_lines(strbuf_text(&t->output));
-	if (t->rc < 0 && t->err.code != CODE_COMMAND_FAILED) /* that is the time limit */
-		ev.name = xstrdup(t->err.msg);
-	running_event(r, &ev);
-	event_release(&ev);
+	if (expect_is(&r->plan->expects[expectation], EXPECT_IS_INVARIANT))
+		running_add_addresses(r, &variables);
+	if (service && !t.service)
+		t.rc = err_set(&t.err, CODE_NAME_UNKNOWN, "there is no service '%s'",
+			       service);
+	else
+		rc = running_call(r, check_thread, &t, &cancel, e);
+	*out = (struct event)EVENT(CHECK, clock_now(&r->clock));
+	out->action = (int)expectation;
+	out->late_ns = out->at_ns - begin_ns;
+	out->exit_code = t.rc == 0 ? t.exit_code : -1;
+	out->text = host_last_lines(strbuf_text(&t.output));
+	if (t.rc < 0 && t.err.code != CODE_COMMAND_FAILED) /* that is the time limit */
+		out->name = xstrdup(t.err.msg);
+	strbuf_release(&t.output);
+	pair_list_release(&variables);
+	return rc;
 }
 
 static int check_run(struct running_scenario *r, size_t expectation, struct err *e)
 {
-	const struct expect_plan *x = &r->plan->expects[expectation];
-	atomic_bool cancel = false;
-	struct check_task t = {.job = {.script = params_text(&x->params, "run", ""),
-				       .timeout_ns = params_num(&x->params, "timeout", 0),
-				       .cancel = &cancel,
-				       .topology = r->topology}};
-	int64_t begin_ns = clock_now(&r->clock);
+	struct event ev;
 	int rc;
 
-	running_stage(r, "running the command of the expectation in line %d", x->line);
-	rc = running_call(r, check_thread, &t, &cancel, e);
+	running_stage(r, "running the command of the expectation in line %d",
+		      r->plan->expects[expectation].line);
+	rc = running_call_check(r, expectation, &ev, e);
 	if (rc == 0)
-		check_record(r, expectation, &t, begin_ns);
-	strbuf_release(&t.output);
+		running_event(r, &ev);
+	event_release(&ev);
 	return rc;
 }
 

@@ -1,5 +1,5 @@
 /* fit_rate.c - before the first fault: lowers the rate of requests to what the slowest group can process. */
-#include "run/running.h"
+#include "run/run_ids.h"
 
 #include "base/mem.h"
 #include "model/plan/program.h"
@@ -102,6 +102,7 @@ static int fit_wait_while(struct running_scenario *r, pace_test_fn *test, int64_
 	int64_t until_ns = clock_now(&r->clock) + most_ns;
 
 	while (fit_find(r, test) && clock_now(&r->clock) < until_ns) {
+		running_tell_wait(r, "a group is behind", until_ns);
 		if (running_wait_until(r, clock_now(&r->clock) + PACE_SAMPLE_NS, e) < 0)
 			return -1;
 		running_sample_paces(r);
@@ -136,19 +137,25 @@ static void fit_pause(struct running_scenario *r, const struct reader_pace *behi
 			load_set_interval(r->load, i, 0);
 }
 
-static void fit_lower(struct running_scenario *r, struct workload_plan *w,
-		      const struct reader_pace *slowest)
+void workload_lower_rate(struct workload_plan *w, double overload)
 {
-	double overload = reader_pace_overload(slowest);
 	double wanted_ns = (double)w->every_ns * overload * FIT_RESERVE;
-	char pace[32], rate[32], *name;
 
-	if (overload < PACE_LEAST_OVERLOAD || w->every_ns >= RAREST_REQUESTS_NS)
-		return;
 	w->every_ns = wanted_ns < (double)RAREST_REQUESTS_NS
 			      ? (int64_t)wanted_ns / FIT_ROUND_NS * FIT_ROUND_NS
 			      : RAREST_REQUESTS_NS;
 	w->was_slowed = true;
+}
+
+static void fit_lower(struct running_scenario *r, struct workload_plan *w,
+		      const struct reader_pace *slowest)
+{
+	double overload = reader_pace_overload(slowest);
+	char pace[32], rate[32], *name;
+
+	if (overload < PACE_LEAST_OVERLOAD || w->every_ns >= RAREST_REQUESTS_NS)
+		return;
+	workload_lower_rate(w, overload);
 	name = fit_group_name(r, slowest);
 	(void)snprintf(pace, sizeof(pace), "%.1f", reader_pace_per_s(slowest));
 	(void)snprintf(rate, sizeof(rate), "%.1f", 1 / ns_to_s(w->every_ns));
@@ -165,6 +172,7 @@ static void fit_resume(struct running_scenario *r)
 		if (reader_pace_overload(&r->paces[i]) > reader_pace_overload(slowest))
 			slowest = &r->paces[i];
 	running_milestone(r, MARK_RESUMED);
+	r->resumed_ns = clock_now(&r->clock);
 	for (size_t i = 0; i < r->plan->n_workloads; i++) {
 		struct workload_plan *w = &r->plan->workloads[i];
 
@@ -197,7 +205,6 @@ int running_fit_rate(struct running_scenario *r, struct err *e)
 	behind = fit_find(r, pace_is_behind);
 	if (!behind)
 		return 0;
-	r->has_paused = true;
 	fit_pause(r, behind);
 	if (fit_wait_while(r, reader_pace_is_draining, FIT_DRAIN_NS, e) < 0)
 		return -1;

@@ -161,23 +161,47 @@ static void previous_action_update(struct previous_action *p, const struct actio
 	ids_copy(&p->nodes, &t->result.nodes);
 }
 
+/* The phase gets its whole time afterwards. 1: all work is done. */
+static int phase_drain_before(struct running_scenario *r, const struct action_plan *a,
+			      struct err *e)
+{
+	bool replays = action_traits(a->kind) & ACTION_REPLAYS;
+	int64_t from_ns = clock_now(&r->clock);
+	int is_drained;
+
+	running_stage(r, "the requests pause until the application has done its work");
+	running_pause_requests(r);
+	is_drained = running_drain(r, replays ? DRAIN_FOR_REPLAY : DRAIN_FOR_POISON, e);
+	r->phase_begin_ns += clock_now(&r->clock) - from_ns;
+	return is_drained;
+}
+
 /* -1 only if the run must stop; a failed action is in the record, and makes the phase inconclusive. */
 static int phase_run_action(struct running_scenario *r, int phase, int action,
 			    struct previous_action *previous, struct err *e)
 {
 	atomic_bool *cancel = phase_may_finish(r) ? &r->signals.must_finish : &r->cancel;
+	unsigned traits = action_traits(r->plan->phases[phase].actions[action].kind);
+	bool pauses = traits & ACTION_REPLAYS ||
+		      (traits & ACTION_POISONS && plan_start_phase(r->plan) >= 0);
 	struct action_task t;
-	int rc;
+	int rc = 0;
 
 	action_task_init(&t, r, phase, action);
 	t.ctx.cancel = cancel;
 	t.ctx.previous = t.plan->n_inner ? NULL : previous;
 	running_note_action(r, t.plan);
-	if (action_traits(t.plan->kind) & ACTION_POISONS &&
-	    running_save_arrivals(r, e) < 0)
+	if (pauses || traits & ACTION_POISONS)
+		rc = pauses ? phase_drain_before(r, t.plan, e)
+			    : running_save_arrivals(r, e);
+	if (rc < 0)
 		return -1;
+	t.ctx.is_drained = rc > 0;
+	r->is_poisoned |= (traits & ACTION_POISONS) != 0;
 	rc = running_call(r, phase_action_thread, &t, cancel, e);
-	if (t.rc < 0)
+	if (pauses)
+		running_resume_requests(r);
+	if (t.rc < 0 && !r->is_cut_short)
 		log_warning(CODE_ACTION_FAILED, "run",
 			    "action '%s': %s; the run cannot pass", t.plan->kind,
 			    t.err.msg);
@@ -396,6 +420,9 @@ static int phase_run(struct running_scenario *r, int phase, struct err *e)
 		return -1;
 	atomic_store(&r->signals.may_end_phase, ph->is_interruptible);
 	r->phase = phase;
+	if (r->opts->verifies_if_interrupted &&
+	    (size_t)phase == plan_first_fault_phase(r->plan))
+		atomic_store(&r->signals.may_skip_phases, true);
 	if (phase_may_finish(r) && !atomic_load(&r->signals.must_finish))
 		atomic_store(&r->signals.may_finish, true);
 	atomic_store(&r->next_action, (int)ph->n_actions);
@@ -424,6 +451,7 @@ static int phase_run(struct running_scenario *r, int phase, struct err *e)
 	if (rc < 0)
 		why = e->code == CODE_CLUSTER_REMOVED ? FACT_CLUSTER_REMOVED
 						      : FACT_INTERRUPTED;
+	r->has_missed_until = why != FACT_UNTIL;
 	phase_record_end(r, phase, fact_new(why, NULL));
 	return rc;
 }
@@ -450,11 +478,21 @@ static bool running_ends_early(const struct running_scenario *r)
 	return r->is_overloaded || (r->has_timed_out && r->opts->ends_at_timeout);
 }
 
+static int phase_follow_up(struct running_scenario *r, int phase, struct err *e)
+{
+	if (running_checks(r, phase, e) < 0)
+		return -1;
+	running_check_served(r, phase);
+	if (running_check_invariants(r, phase, e) < 0)
+		return -1;
+	return r->is_overloaded ? 0 : running_await_user(r, phase, e);
+}
+
 int running_phases(struct running_scenario *r, struct err *e)
 {
 	int n = r->opts->rehearses ? plan_start_phase(r->plan) + 1
 				   : (int)r->plan->n_phases;
-	int rc = 0;
+	int rc;
 
 	r->timed = (struct timed){.cluster = r->cluster,
 				  .journal = r->journal,
@@ -465,6 +503,7 @@ int running_phases(struct running_scenario *r, struct err *e)
 				  .change_clients = phase_change_clients};
 	timed_begin(&r->timed);
 	r->has_timed = true;
+	rc = running_check_invariants(r, NO_PHASE, e);
 	for (int i = 0; rc == 0 && !running_ends_early(r) && i < n; i++) {
 		rc = running_raise_later_topics(r, i, e);
 		if (rc == 0 && i > 0 && plan_is_baseline(r->plan, i - 1))
@@ -475,11 +514,15 @@ int running_phases(struct running_scenario *r, struct err *e)
 		if (rc == 0)
 			rc = phase_run(r, i, e);
 		if (rc == 0)
-			rc = running_checks(r, i, e);
-		if (rc == 0)
-			running_check_served(r, i);
-		if (rc == 0 && !r->is_overloaded)
-			rc = running_await_user(r, i, e);
+			rc = phase_follow_up(r, i, e);
+	}
+	atomic_store(&r->signals.may_skip_phases, false);
+	if (rc < 0 && r->is_cut_short && !signals_seen(&r->signals)) {
+		running_stage(
+			r,
+			"interrupted: verifying what was sent so far; Ctrl-C again ends that");
+		*e = (struct err){0};
+		rc = 0;
 	}
 	observer_snapshot(r->observer);
 	snapshots_take(r->snapshots, (int)r->plan->n_phases);

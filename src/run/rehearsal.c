@@ -67,10 +67,9 @@ static int rehearsal_await_restart(struct running_scenario *r, struct err *e)
 	return rc;
 }
 
-/* The rate is fitted only once, because the analysis knows one pause. */
 static int rehearsal_survey_once(struct running_scenario *r, struct err *e)
 {
-	if (!r->has_paused && running_fit_rate(r, e) < 0)
+	if (running_fit_to_path(r, e) < 0)
 		return -1;
 	rehearsal_set_rates(r, true);
 	if (running_find_paths(r, r->phase, e) < 0)

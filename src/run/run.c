@@ -21,6 +21,7 @@ static void running_release(struct running_scenario *r)
 {
 	view_release(&r->view);
 	ids_release(&r->ended);
+	ids_release(&r->invariants.broken);
 	service_watch_release(&r->services);
 	running_free_cold_starts(r);
 	free(r->paces);
@@ -77,7 +78,8 @@ int run_scenario(struct plan *plan, struct cluster *cluster, const struct run_op
 		rc = running_teardown(&r, rc < 0, out_recorded, e);
 		signals_end(&r.signals);
 		if (opts->out_signalled)
-			*opts->out_signalled = signals_seen(&r.signals);
+			*opts->out_signalled = signals_seen(&r.signals) ||
+					       atomic_load(&r.signals.must_skip_phases);
 	}
 	/* The recorded part gets a verdict, which says why it is inconclusive. */
 	if (rc < 0 && e->code == CODE_CLUSTER_REMOVED && *out_recorded) {

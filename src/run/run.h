@@ -70,6 +70,8 @@ struct run_opts {
 	bool rehearses;  /* end with the phase that waits for `clients: started` */
 	/* No phase begins after an `until` has timed out that later ones assume. The records are still verified. */
 	bool ends_at_timeout;
+	/* From the first fault on, one Ctrl-C only leaves out the other phases. It counts for `out_signalled`. */
+	bool verifies_if_interrupted;
 	struct watchdog *watchdog; /* cleans up if kchaos is killed; NULL: no watchdog */
 	struct run_watch watch;
 	/* With --step: the line that asks the user to go on, and whether they have; `is_new` at the first call of a wait. Else NULL. */

@@ -15,6 +15,8 @@ struct arrival_wait {
 	struct drain **drains;
 	size_t len;
 	int64_t longest_ns, quiet_since_ns;
+	/* for drain_catch_up(), and its result for all */
+	bool is_thorough, has_caught_up;
 };
 
 struct stage_context running_stage_context(struct running_scenario *r,
@@ -28,7 +30,8 @@ struct stage_context running_stage_context(struct running_scenario *r,
 				      r,
 				      r->plan->watch.all_topics,
 				      r->record,
-				      r->opts->dir};
+				      r->opts->dir,
+				      plan_longest_ns(r->plan)};
 }
 
 static void sent_requests_read_assigned(struct sent_requests *s, const struct timeline *t,
@@ -88,8 +91,11 @@ static int arrival_wait_prepare(struct arrival_wait *w, struct running_scenario 
 		if (running_sent_requests(r, i, &sent, e) < 0)
 			return -1;
 		w->drains[w->len++] = drain_new(&w->context, plan, sent);
-		if (r->saved_arrivals)
+		if (r->is_poisoned)
 			drain_note_poison(w->drains[w->len - 1]);
+		if (r->kept_arrivals)
+			drain_keep_counts(w->drains[w->len - 1],
+					  r->kept_arrivals->drains[w->len - 1]);
 		if (plan->drain_timeout_ns > w->longest_ns)
 			w->longest_ns = plan->drain_timeout_ns;
 	}
@@ -127,22 +133,21 @@ static void arrival_read_thread(void *arg)
 
 static void arrival_catch_up_thread(void *arg)
 {
-	const struct arrival_wait *w = arg;
+	struct arrival_wait *w = arg;
 
+	w->has_caught_up = true;
 	for (size_t i = 0; i < w->len; i++)
-		drain_catch_up(w->drains[i]);
+		w->has_caught_up &= drain_catch_up(w->drains[i], w->is_thorough);
 }
 
-/* For the requests that have their rows by now, with a first reading of all stages. NULL on failure. */
-static struct arrival_wait *arrival_wait_new(struct running_scenario *r,
-					     void (*first_reading)(void *), struct err *e)
+/* For the requests that have their rows by now. NULL on failure. */
+static struct arrival_wait *arrival_wait_new(struct running_scenario *r, struct err *e)
 {
 	struct arrival_wait *w = xcalloc(1, sizeof(*w));
 
 	w->context = running_stage_context(r, &w->cancel);
-	w->drains = xcalloc(r->plan->n_workloads, sizeof(struct drain *));
-	if (arrival_wait_prepare(w, r, e) == 0 &&
-	    arrival_wait_call(w, r, first_reading, e) == 0)
+	w->drains = xcalloc(r->plan->n_workloads + 1, sizeof(struct drain *));
+	if (arrival_wait_prepare(w, r, e) == 0)
 		return w;
 	arrival_wait_free(w);
 	return NULL;
@@ -200,8 +205,9 @@ int running_await_arrivals(struct running_scenario *r, struct err *e)
 
 	if (!plan_has_ids(r->plan))
 		return running_await_groups(r, e);
-	w = arrival_wait_new(r, arrival_read_thread, e);
-	if (w && arrival_wait_run(w, r, e) == 0)
+	w = arrival_wait_new(r, e);
+	if (w && arrival_wait_call(w, r, arrival_read_thread, e) == 0 &&
+	    arrival_wait_run(w, r, e) == 0)
 		rc = arrival_wait_record(w, r, e);
 	arrival_wait_free(w);
 	return rc < 0 ? -1 : running_note_writes(r, e);
@@ -209,23 +215,63 @@ int running_await_arrivals(struct running_scenario *r, struct err *e)
 
 int running_save_arrivals(struct running_scenario *r, struct err *e)
 {
-	bool catches_up = plan_start_phase(r->plan) >= 0;
-	int64_t from_ns = clock_now(&r->clock);
+	int rc;
 
 	if (!plan_has_ids(r->plan))
 		return 0;
-	running_free_arrivals(r);
-	r->saved_arrivals = arrival_wait_new(
-		r, catches_up ? arrival_catch_up_thread : arrival_read_thread, e);
-	/* The phase gets its whole time after that. */
-	if (catches_up)
-		r->phase_begin_ns += clock_now(&r->clock) - from_ns;
+	arrival_wait_free(r->saved_arrivals);
+	r->saved_arrivals = arrival_wait_new(r, e);
+	rc = r->saved_arrivals
+		     ? arrival_wait_call(r->saved_arrivals, r, arrival_read_thread, e)
+		     : -1;
 	cluster_set_cancel(r->cluster, &r->cancel);
-	return r->saved_arrivals ? 0 : -1;
+	return rc;
+}
+
+static int arrival_wait_catch_up(struct arrival_wait *w, struct running_scenario *r,
+				 struct err *e)
+{
+	int64_t until_ns = clock_now(&r->clock) + w->longest_ns;
+	bool has_finished = true;
+
+	while (arrival_wait_call(w, r, arrival_catch_up_thread, e) == 0) {
+		for (size_t i = 0; w->has_caught_up && i < w->len; i++)
+			has_finished &= drain_has_finished(w->drains[i]);
+		if (w->has_caught_up)
+			return has_finished;
+		running_tell_wait(r, "ids are still on their way", until_ns);
+		if (running_wait_until(r, clock_now(&r->clock) + NS_PER_S / 2, e) < 0)
+			break;
+	}
+	return -1;
+}
+
+int running_catch_up_ids(struct running_scenario *r, enum drain_purpose purpose,
+			 struct err *e)
+{
+	struct arrival_wait *w = arrival_wait_new(r, e), *old = w;
+	int rc;
+
+	if (!w)
+		return -1;
+	w->is_thorough = purpose == DRAIN_FOR_REPLAY;
+	rc = arrival_wait_catch_up(w, r, e);
+	if (r->phase != NO_PHASE)
+		cluster_set_cancel(r->cluster, &r->cancel);
+	if (rc >= 0 && purpose == DRAIN_FOR_POISON) {
+		old = r->saved_arrivals;
+		r->saved_arrivals = w;
+	} else if (rc > 0 && purpose == DRAIN_FOR_REPLAY) {
+		old = r->kept_arrivals;
+		r->kept_arrivals = w;
+	}
+	arrival_wait_free(old);
+	return rc;
 }
 
 void running_free_arrivals(struct running_scenario *r)
 {
 	arrival_wait_free(r->saved_arrivals);
-	r->saved_arrivals = NULL;
+	arrival_wait_free(r->kept_arrivals);
+	r->saved_arrivals = r->kept_arrivals = NULL;
 }

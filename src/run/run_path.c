@@ -16,6 +16,8 @@ struct path_search {
 	struct wanted_logs logs;
 	/* False after a fault: a table that it has emptied looks like an outbox. */
 	bool decides_roles;
+	/* the service of the URL; NULL: it has none */
+	const struct node *entry;
 };
 
 static void path_check_thread(void *arg)
@@ -71,12 +73,14 @@ static void path_search_ignore_tools(struct path_search *s, struct running_scena
 	}
 }
 
-/* Only clients of Kafka count, so that a pool or proxy is not taken for the writer of a table. */
+/* Only clients of Kafka and the service of the URL count, so that a pool or proxy is not taken for the writer of a table. */
 static void path_search_name_writers(struct path_search *s, struct running_scenario *r)
 {
 	struct ids services = {0};
 
 	running_client_services(r, &services);
+	if (s->entry)
+		ids_add_once(&services, s->entry->id);
 	for (size_t i = 0; s->plan->databases.len && i < r->topology->n_aux_services;
 	     i++) {
 		const struct node *n = &r->topology->aux_services[i];
@@ -121,6 +125,7 @@ static int path_search_find(struct path_search *s, struct running_scenario *r,
 	path_search_name_writers(s, r);
 	for (size_t i = 0; !s->decides_roles && i < s->survey.len; i++)
 		s->survey.at[i].plan.role = STAGE_UNDECIDED;
+	s->survey.entry = s->entry ? s->entry->name : NULL;
 	s->survey.has_several_programs = r->plan->n_programs > 1;
 	path_survey_arrange(&s->survey, s->plan);
 	if (!path_first_topic(s->plan))
@@ -135,11 +140,22 @@ static bool plan_finds_paths_after(const struct plan *p, int phase)
 	return phase >= 0 && phase == plan_start_phase(p) && plan_has_ids(p);
 }
 
+static const struct node *path_find_entry(const struct running_scenario *r,
+					  size_t workload)
+{
+	char *host = workload_entry_host(&r->plan->workloads[workload]);
+	const struct node *n = host ? topology_any_by_name(r->topology, host) : NULL;
+
+	free(host);
+	return n;
+}
+
 static int path_search_run(struct running_scenario *r, size_t workload, int phase,
 			   struct err *e)
 {
 	struct path_search s = {.context = running_stage_context(r, &r->cancel),
 				.workload = workload,
+				.entry = path_find_entry(r, workload),
 				.decides_roles = plan_decides_roles_after(r->plan, phase),
 				.plan = &r->plan->workloads[workload]};
 	int rc = s.plan->n_arrives && s.decides_roles
@@ -151,7 +167,10 @@ static int path_search_run(struct running_scenario *r, size_t workload, int phas
 		rc = path_search_find(&s, r, e);
 	path_survey_release(&s.survey);
 	text = path_text(s.plan);
-	if (rc == 0 && *text)
+	if (rc == 0 && *text && s.entry && s.plan->finds_path &&
+	    !str_is(s.plan->arrives[0].by, s.entry->name))
+		running_stage(r, "path: %s → %s", s.entry->name, text);
+	else if (rc == 0 && *text)
 		running_stage(r, "path: %s", text);
 	free(text);
 	return rc;

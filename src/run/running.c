@@ -48,7 +48,8 @@ void running_tell_wait(struct running_scenario *r, const char *state, int64_t un
 {
 	int64_t now_ns = clock_now(&r->clock);
 
-	if (topology_is_external(r->topology) && now_ns - r->told_ns >= 10 * NS_PER_S)
+	if ((topology_is_external(r->topology) || plan_start_phase(r->plan) >= 0) &&
+	    *state && now_ns - r->told_ns >= 10 * NS_PER_S)
 		running_stage(r, "waiting, at most %.0f s more: %s",
 			      ns_to_s(until_ns - now_ns), state);
 }
@@ -165,6 +166,8 @@ static void running_log_action(void *arg, const struct event *ev, const char *li
 		log_info("run", "%s", line);
 	else
 		running_stage_at(r, ev->at_ns, line);
+	if (!is_detail && plan_start_phase(r->plan) >= 0)
+		r->told_ns = ev->at_ns;
 }
 
 static void running_write_queued_events(struct running_scenario *r)
@@ -313,6 +316,10 @@ int running_tick(struct running_scenario *r, struct err *e)
 		return err_set(e, CODE_INTERRUPTED, "interrupted by %s",
 			       atomic_load(&r->signals.last) == SIGINT ? "Ctrl-C"
 								       : "a signal");
+	if (r->phase != NO_PHASE && atomic_load(&r->signals.must_skip_phases)) {
+		r->is_cut_short = true;
+		return err_set(e, CODE_INTERRUPTED, "interrupted by Ctrl-C");
+	}
 	if (record_failed(r->record, e))
 		return -1;
 	if (r->engine && engine_watch_removed_ns(r->engine) > REMOVED_NS)

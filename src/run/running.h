@@ -46,6 +46,17 @@ enum run_ending {
 	ENDING_UNREACHABLE,
 };
 
+/* invariants.c */
+struct invariant_watch {
+	/* They have held before the first fault, when so many clients had ended. */
+	bool has_baseline;
+	size_t ended_at_baseline;
+	/* Something was done since they last ran. */
+	bool is_due;
+	/* indices of expectations */
+	struct ids broken;
+};
+
 struct running_scenario {
 	/* changed by workload_setup.c only, before the load starts */
 	struct plan *plan;
@@ -86,7 +97,11 @@ struct running_scenario {
 	int64_t paces_seen_ns;
 	/* of each other service, before the first fault (run_tables.c); or NULL */
 	struct table_writes *table_writes;
-	struct arrival_wait *saved_arrivals; /* see running_save_arrivals(); or NULL */
+	/* run_arrivals.c: the ids as they were before the poison record, and before the first replay; or NULL */
+	struct arrival_wait *saved_arrivals, *kept_arrivals;
+	struct invariant_watch invariants;
+	/* when the requests last went on after a pause; 0: they never paused */
+	int64_t resumed_ns;
 	int64_t groups_moved_ns; /* the last commit that running_await_groups() saw, or its start */
 	int64_t ended_seen_ns; /* when its list of ended services was made */
 	/* the reason for ending the run, found by running_may_continue() */
@@ -94,7 +109,9 @@ struct running_scenario {
 	struct node_labels node_labels;
 	struct timed timed; /* faults with a duration */
 	bool has_timed;
-	bool has_paused;         /* fit_rate.c */
+	bool is_poisoned;
+	bool has_missed_until;   /* of the last phase */
+	bool is_cut_short;       /* by Ctrl-C, with opts->verifies_if_interrupted */
 	atomic_int deviation;    /* of action_ctx; also set by other threads */
 	atomic_int next_action;  /* for actions within actions */
 	bool is_cluster_created; /* see running_cluster_starting() */
@@ -134,7 +151,7 @@ struct running_scenario {
 
 /* A line of the live display, and of kchaos.log. */
 void running_stage(struct running_scenario *r, const char *fmt, ...) PRINTF_LIKE(2, 3);
-/* On an external cluster, where waits are long: such a line if there was none for a while. */
+/* Where waits are long, as on an external cluster or for an application: such a line if there was none for a while. */
 void running_tell_wait(struct running_scenario *r, const char *state, int64_t until_ns);
 /* Has no later phase an action? */
 bool running_has_acted(const struct running_scenario *r);
@@ -212,6 +229,8 @@ bool running_clients_are_served(struct running_scenario *r, struct strbuf *seen)
 bool running_clients_have_started(struct running_scenario *r, struct strbuf *seen);
 /* The condition of the phase was not met in time. Without traffic, sets r->is_overloaded. */
 void running_note_timeout(struct running_scenario *r);
+/* The services and programs that were clients, and have ended. */
+size_t running_count_ended(struct running_scenario *r);
 /* For action_ctx.client_services; from any thread. */
 void running_client_services(void *arg, struct ids *out);
 struct live_traffic running_copy_traffic(void *arg);
@@ -236,6 +255,8 @@ const char *running_restarting_service(const struct running_scenario *r);
 /* ---- user_setup.c: the commands under `setup`, after load_start() ---- */
 
 int running_user_setup(struct running_scenario *r, struct err *e);
+/* KCHAOS_URL and KCHAOS_ADDRESS_..., for a command on this machine. */
+void running_add_addresses(const struct running_scenario *r, struct pair_list *variables);
 
 /* ---- rehearsal.c: the time until `clients: started`, if no fault comes earlier ---- */
 
@@ -249,17 +270,42 @@ int running_end_rehearsal(struct running_scenario *r, enum fact_id why, struct e
 
 void running_sample_paces(struct running_scenario *r);
 int running_fit_rate(struct running_scenario *r, struct err *e);
+/* fit_relay.c */
+int running_fit_to_path(struct running_scenario *r, struct err *e);
+
+/* ---- request_pause.c ---- */
+
+enum drain_purpose {
+	DRAIN_FOR_INVARIANT,
+	/* The ids keep the counts that they have now. */
+	DRAIN_FOR_REPLAY,
+	/* The record may end the service that lists the ids, so their counts are saved. */
+	DRAIN_FOR_POISON,
+};
+
+void running_pause_requests(struct running_scenario *r);
+/* While no request is sent. 1: the application has done all its work; 0: some is left, and does not get done. */
+int running_drain(struct running_scenario *r, enum drain_purpose purpose, struct err *e);
+void running_resume_requests(struct running_scenario *r);
+
+/* ---- invariants.c: after each phase, or with NO_PHASE before the first; and when the ids have been looked up ---- */
+
+int running_check_invariants(struct running_scenario *r, int phase, struct err *e);
+int running_check_last_invariants(struct running_scenario *r, struct err *e);
 
 /* ---- checks.c ---- */
 
 /* Runs the user's commands under `expect` of a phase, or of the run (NO_PHASE). -1 only if the run must stop now. */
 int running_checks(struct running_scenario *r, int phase, struct err *e);
+/* Runs the command of one expectation. The caller records and releases the event, which is set in any case. */
+int running_call_check(struct running_scenario *r, size_t expectation, struct event *out,
+		       struct err *e);
 
 /* ---- run_arrivals.c ---- */
 
 /* Waits until the groups have caught up and the applications have drained, and records where the ids of requests are. */
 int running_await_arrivals(struct running_scenario *r, struct err *e);
-/* Reads the stages once before a poison record, which may end the service that lists the ids. */
+/* Reads the stages once before a poison record, in a scenario that does not wait for the application. */
 int running_save_arrivals(struct running_scenario *r, struct err *e);
 void running_free_arrivals(struct running_scenario *r);
 void running_free_writes(struct running_scenario *r);

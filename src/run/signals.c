@@ -57,6 +57,10 @@ static void *signals_thread(void *arg)
 			atomic_store(&s->has_ended_phase, true);
 			continue;
 		}
+		if (number == SIGINT && atomic_exchange(&s->may_skip_phases, false)) {
+			atomic_store(&s->must_skip_phases, true);
+			continue;
+		}
 		if (number != SIGHUP && atomic_exchange(&s->may_finish, false)) {
 			atomic_store(&s->must_finish, true);
 			continue;

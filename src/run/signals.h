@@ -40,6 +40,8 @@ struct signals {
 	atomic_bool may_end_phase, has_ended_phase;
 	/* Likewise for one more Ctrl-C, or SIGTERM: the run cuts its waits short, and still gives a verdict. */
 	atomic_bool may_finish, must_finish;
+	/* Likewise for one Ctrl-C: the run leaves out its other phases, and verifies what was sent. */
+	atomic_bool may_skip_phases, must_skip_phases;
 };
 
 int signals_begin(struct signals *s, void (*wake)(void *arg), void *arg, struct err *e);

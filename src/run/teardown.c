@@ -251,7 +251,7 @@ static int teardown_complete_run(struct running_scenario *r, struct err *e)
 			"%lld records were not acknowledged, so their outcome is unknown",
 			(long long)given_up);
 	if (running_stop_producers(r, e) < 0 || running_await_arrivals(r, e) < 0 ||
-	    running_stop_programs(r, e) < 0)
+	    running_check_last_invariants(r, e) < 0 || running_stop_programs(r, e) < 0)
 		return -1;
 	running_end_capture(r);
 	if (teardown_read_back(r, e) < 0 || running_check_captured(r, e) < 0 ||

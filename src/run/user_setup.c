@@ -84,18 +84,17 @@ static int step_await_application(const struct step_task *t, struct err *e)
 	return 0;
 }
 
-static void step_add_addresses(struct step_task *t)
+void running_add_addresses(const struct running_scenario *r, struct pair_list *variables)
 {
-	const struct topology *all = t->run->topology;
-	const char *url = step_first_url(t->run->plan);
+	const struct topology *all = r->topology;
+	const char *url = step_first_url(r->plan);
 	char *origin = url ? request_origin(all, url) : NULL;
 
-	pair_list_set(&t->variables, "KCHAOS_URL", origin ? origin : "");
+	pair_list_set(variables, "KCHAOS_URL", origin ? origin : "");
 	free(origin);
 	for (size_t i = 0; i < all->n_aux_services; i++)
 		if (!all->aux_services[i].left_out)
-			request_service_variables(all, &all->aux_services[i],
-						  &t->variables);
+			request_service_variables(all, &all->aux_services[i], variables);
 }
 
 /* ---- the command ---- */
@@ -130,7 +129,7 @@ static void step_thread(void *arg)
 					      &t->exit_code, &t->errors, &t->err);
 		return;
 	}
-	step_add_addresses(t);
+	running_add_addresses(t->run, &t->variables);
 	t->rc = host_run(&job, &t->exit_code, &t->errors, &t->err);
 }
 

@@ -29,13 +29,13 @@ const struct field scenario_fields[] = {
 	{"accept", FIELD_LIST, 0, NULL, NULL,
 	 "known bugs of your application: they are shown, but do not fail the run"},
 	{"prefix", FIELD_TEXT, 0, NULL, NULL,
-	 "text before the names of the new topics that kchaos writes to, and of its groups; it keeps them apart from your programs'"},
+	 "begins the names of kchaos' new topics and groups, to keep them apart from yours"},
 	{"topics", FIELD_MAP, 0, NULL, NULL,
 	 "topics of the workloads, by name; required without `watch` or a program"},
 	{"workloads", FIELD_MAP, 0, NULL, NULL,
 	 "clients that use the cluster during the whole run, by name; required without `watch`"},
 	{"watch", FIELD_ANY, 0, NULL, NULL,
-	 "groups and topics of your application whose progress is read from the brokers: all, or a mapping; default: all if a workload is a program or service"},
+	 "your groups and topics whose progress is followed: all, or a mapping; default: all if a workload is a program or service"},
 	{"phases", FIELD_LIST, FIELD_REQUIRED, NULL, NULL, "phases of the run, in order"},
 	{"expect", FIELD_LIST, 0, NULL, NULL, "expectations about the whole run"},
 	{"questions", FIELD_LIST, 0, NULL, NULL,
@@ -128,7 +128,7 @@ const struct field cluster_fields[] = {
 	{"hosts", FIELD_ANY, 0, NULL, NULL,
 	 "machines that run the nodes, by name; or the path of a hosts file"},
 	{"network", FIELD_CHOICE, 0, "auto", HOST_NETWORK_CHOICES,
-	 "network of a cluster on several hosts: an overlay network of their Docker swarm, or the hosts' own network; auto: overlay if the hosts are in a swarm"},
+	 "between several hosts: an overlay of their Docker swarm, or their own network; auto: overlay if the hosts are in a swarm"},
 	{"place", FIELD_MAP, 0, NULL, NULL,
 	 "with hosts: the host or rack of a service; other services are distributed automatically"},
 	{"quorum_on_one_host", FIELD_BOOL, 0, "false", NULL,
@@ -175,15 +175,15 @@ const struct field topic_fields[] = {
 	{"canary", FIELD_BOOL, 0, "false", NULL,
 	 "true, with `healthy`: it keeps off drained brokers, and its own lack of replicas is no outage"},
 	{"existing", FIELD_BOOL, 0, "false", NULL,
-	 "true: the cluster has the topic, and the run does not create, change or delete it; test records are written into it and stay there"},
+	 "true: the run does not create, change or delete the topic; its test records stay there"},
 	FIELD_END,
 };
 
-#define FIELD_BOOTSTRAP(about)                                                                                                                 \
-	{                                                                                                                                      \
-		"bootstrap", FIELD_SELECTOR, 0, NULL, NULL,                                                                                    \
-			about                                                                                                                  \
-			"brokers that a new client connects to first: names or a selector, resolved once before the load starts; default: all" \
+#define FIELD_BOOTSTRAP(about)                                                                                             \
+	{                                                                                                                  \
+		"bootstrap", FIELD_SELECTOR, 0, NULL, NULL,                                                                \
+			about                                                                                              \
+			"a new client's first brokers: names or a selector, resolved before the load starts; default: all" \
 	}
 
 #define FIELD_STARTED                                                                                  \
@@ -218,7 +218,7 @@ const struct field produce_fields[] = {
 	{"value", FIELD_ANY, 0, "payment", NULL,
 	 "content of the records: payment, click, log, {size: 1KiB} or {file: PATH}"},
 	{"late_after", FIELD_DURATION, 0, "250ms", NULL,
-	 "a response that arrives later than this after its scheduled time counts as late"},
+	 "a response is late so long after its scheduled time"},
 	{"client", FIELD_CHOICE, 0, DEFAULT_CLIENT, CLIENT_CHOICES(PRODUCER_KINDS),
 	 "client library; java: Kafka's Java client, which runs in a container beside the brokers"},
 	FIELD_STARTED,
@@ -241,7 +241,7 @@ const struct field consume_fields[] = {
 	{"isolation", FIELD_CHOICE, 0, NULL, "read_committed|read_uncommitted",
 	 "whether records of transactions are received only after the commit; default: read_committed"},
 	{"late_after", FIELD_DURATION, 0, "250ms", NULL,
-	 "a record that is received later than this after its acknowledgement counts as late; with read_committed the default is longer by the time between two commits"},
+	 "a record is late so long after its acknowledgement; read_committed adds the time between two commits to the default"},
 	{"client", FIELD_CHOICE, 0, DEFAULT_CLIENT, CLIENT_CHOICES(CONSUMER_KINDS),
 	 "client library; java: Kafka's Java client, which needs `group` and runs in containers beside the brokers"},
 	FIELD_STARTED,
@@ -264,7 +264,7 @@ const struct field request_fields[] = {
 	{"timeout", FIELD_DURATION, 0, "2s", NULL,
 	 "time limit of a request; requests that were scheduled in the meantime count as failed"},
 	{"late_after", FIELD_DURATION, 0, "500ms", NULL,
-	 "a response that arrives later than this after its scheduled time counts as late"},
+	 "a response is late so long after its scheduled time"},
 	{"fresh", FIELD_BOOL, 0, "false", NULL,
 	 "for metadata: true counts a stale response as a failed request"},
 	FIELD_BOOTSTRAP("for new-client: "),
@@ -277,6 +277,8 @@ const struct field request_fields[] = {
 	{"body_file", FIELD_TEXT, 0, NULL, NULL,
 	 "instead of `body`: a text file of at most 1 MiB, relative to the scenario file; its content is not recorded"},
 	{"key", FIELD_TEXT, 0, NULL, NULL, "for record: its key; default: none"},
+	{"keys", FIELD_INT, 0, NULL, NULL,
+	 "{key} in the request becomes 1 to this number, in turn"},
 	{"headers", FIELD_MAP, 0, NULL, NULL,
 	 "for http and record: further headers, such as Idempotency-Key: \"{id}\""},
 	{"status", FIELD_TEXT, 0, "200-299", NULL,
@@ -288,15 +290,15 @@ const struct field request_fields[] = {
 	{"contains", FIELD_TEXT, 0, NULL, NULL,
 	 "for http and command: text that a successful response contains"},
 	{"arrives", FIELD_LIST, 0, NULL, NULL,
-	 "for http, command and record: stages at which the id of each request must arrive, in turn; the request has {id}, {uuid} or {number} in its place"},
+	 "for http, command and record: stages that the {id}, {uuid} or {number} of each request must reach, in turn"},
 	{"fit_rate", FIELD_BOOL, 0, "false", NULL,
 	 "raise `every` if a reader is too slow"},
 	{"find_path", FIELD_BOOL, 0, "false", NULL,
-	 "look for the ids in all topics and `databases` when the application has started, and put these places before `arrives`; needs a phase with `until: {clients: started}`"},
+	 "put the topics and `databases` that have the ids before `arrives`; needs a phase with `until: {clients: started}`"},
 	{"databases", FIELD_LIST, 0, NULL, NULL,
 	 "with `find_path`: services whose tables are searched"},
 	{"dead_letters", FIELD_LIST, 0, NULL, NULL,
-	 "places, written like stages, in which an id counts as set aside and not as lost; default: the topics for which the run has evidence"},
+	 "stages at which an id is set aside, not lost; default: topics that prove to be such"},
 	{"id_from", FIELD_TEXT, 0, NULL, NULL,
 	 "for http: JSON member of the response with an id that the server assigns, which is followed, too; `.` is the whole response"},
 	{"drain_quiet", FIELD_DURATION, 0, "60s", NULL,
@@ -327,7 +329,7 @@ const struct field stage_fields[] = {
 	{"name", FIELD_TEXT, 0, NULL, NULL, "name of the stage in the reports"},
 	{"times", FIELD_INT, 0, "1", NULL, "how often each id belongs there, 1 to 1000"},
 	{"role", FIELD_CHOICE, 0, NULL, "keeps|passes-on",
-	 "whether it keeps every id, or deletes those that it has passed on, as an outbox does; default: as seen before the first fault"},
+	 "whether it keeps every id, or deletes them like an outbox; default: as seen before the first fault"},
 	{"by", FIELD_TEXT, 0, NULL, NULL, "service or program that puts the ids there"},
 	{"group", FIELD_TEXT, 0, NULL, NULL,
 	 "consumer group whose results it has; default: the only one that fits"},

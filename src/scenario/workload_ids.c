@@ -78,6 +78,20 @@ static void request_find_id_form(struct build *b, const struct ynode *map,
 	}
 }
 
+static void request_read_keys(struct build *b, const struct ynode *map,
+			      const struct params *p, struct workload_plan *w)
+{
+	bool has = text_has_key_placeholder(w->target) ||
+		   text_has_key_placeholder(w->body) || text_has_key_placeholder(w->key);
+
+	for (size_t i = 0; i < w->headers.len; i++)
+		has |= text_has_key_placeholder(w->headers.item[i].text);
+	w->keys = params_num(p, "keys", 0);
+	if (params_get(p, "keys") && (!has || w->keys < 1))
+		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "keys"),
+			     "'keys' must be at least 1, and needs {key} in the request");
+}
+
 static void request_read_stdin(struct build *b, const struct ynode *map,
 			       const struct params *p, struct workload_plan *w)
 {
@@ -327,6 +341,7 @@ void read_request_ids(struct build *b, const struct ynode *map, const struct par
 	request_read_headers(b, ynode_get(map, "headers"), w);
 	request_find_id_form(b, map, w);
 	request_read_stdin(b, map, p, w);
+	request_read_keys(b, map, p, w);
 	request_read_path(b, map, p, w);
 	drain = drain ? drain : ynode_key(map, "drain_timeout");
 	drain = drain ? drain : ynode_key(map, "dead_letters");

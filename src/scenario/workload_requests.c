@@ -84,6 +84,7 @@ static const struct {
 	{"body", "http record"},
 	{"body_file", "http record"},
 	{"key", "record"},
+	{"keys", "http command record"},
 	{"status", "http"},
 	{"command", "command"},
 	{"stdin", "command"},

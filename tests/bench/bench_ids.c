@@ -15,7 +15,7 @@ enum { IDS = 1000000, STAGES = 2, PIECE = 16384, LOST_EACH = 100, DOUBLED_EACH =
 #define EVERY_NS (10 * NS_PER_MS)
 
 static char name[] = "users", nothing[] = "", fault[] = "kill", lost[] = "lost";
-static const struct id_series series = {ID_TEXT, 0x5f3a9c01, 0};
+static const struct id_series series = {ID_TEXT, 0x5f3a9c01, 0, 0};
 
 static void make_output(size_t stage, struct strbuf *out)
 {

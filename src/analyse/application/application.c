@@ -321,6 +321,7 @@ void find_application(struct findings *f, const struct records *records)
 	f->application = a = xcalloc(1, sizeof(*a));
 	for (size_t i = 0; i < f->capture->n_clients; i++)
 		application_add_captured(f, a, &f->capture->clients[i]);
+	find_replay_problems(f, a);
 	find_record_problems(f, a);
 	find_poisoned_readers(f, a);
 	find_client_returns(f, a);

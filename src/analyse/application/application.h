@@ -14,25 +14,27 @@
 #include "base/truth.h"
 
 /* With its name in results.json, and the anomaly that it is; NONE: it fails no expectation. */
-#define PROBLEM_KINDS(X)                               \
-	X(CRASH, "crash", NO_RECOVERY)                 \
-	X(EXIT, "exit", NO_RECOVERY)                   \
-	X(NEVER_BACK, "never-back", NO_RECOVERY)       \
-	X(NO_FAILOVER, "no-failover", NO_RECOVERY)     \
-	X(ONE_BOOTSTRAP, "one-bootstrap", NO_RECOVERY) \
-	X(UNCHECKED_SEND, "unchecked-send", LOST)      \
-	X(ACKS, "acks-1", LOST)                        \
-	X(REPLICAS, "lost-with-acks-all", LOST)        \
-	X(RETRIES, "no-idempotence", DUPLICATED)       \
-	X(RESENT, "sent-again", DUPLICATED)            \
-	X(EARLY_COMMIT, "early-commit", LOST)          \
-	X(SKIPPED, "skipped-after-error", LOST)        \
-	X(UNCHECKED_WRITE, "unchecked-write", LOST)    \
-	X(WIPED, "emptied-store", LOST)                \
-	X(COPIES, "identical-copies", NONE)            \
-	X(DUAL_WRITE, "dual-write", DUAL_WRITE)        \
-	X(IGNORES_SIGTERM, "ignores-sigterm", NONE)    \
-	X(POISON, "poison", NONE)                      \
+#define PROBLEM_KINDS(X)                                    \
+	X(CRASH, "crash", NO_RECOVERY)                      \
+	X(EXIT, "exit", NO_RECOVERY)                        \
+	X(NEVER_BACK, "never-back", NO_RECOVERY)            \
+	X(NO_FAILOVER, "no-failover", NO_RECOVERY)          \
+	X(ONE_BOOTSTRAP, "one-bootstrap", NO_RECOVERY)      \
+	X(UNCHECKED_SEND, "unchecked-send", LOST)           \
+	X(ACKS, "acks-1", LOST)                             \
+	X(REPLICAS, "lost-with-acks-all", LOST)             \
+	X(RETRIES, "no-idempotence", DUPLICATED)            \
+	X(RESENT, "sent-again", DUPLICATED)                 \
+	X(EARLY_COMMIT, "early-commit", LOST)               \
+	X(SKIPPED, "skipped-after-error", LOST)             \
+	X(UNCHECKED_WRITE, "unchecked-write", LOST)         \
+	X(WIPED, "emptied-store", LOST)                     \
+	X(COPIES, "identical-copies", NONE)                 \
+	X(DUAL_WRITE, "dual-write", DUAL_WRITE)             \
+	X(OUT_OF_ORDER, "out-of-order", OUT_OF_ORDER)       \
+	X(NOT_IDEMPOTENT, "not-idempotent", NOT_IDEMPOTENT) \
+	X(IGNORES_SIGTERM, "ignores-sigterm", NONE)         \
+	X(POISON, "poison", NONE)                           \
 	X(REPROCESSED, "processed-twice", DUPLICATED)
 
 enum problem_kind {
@@ -207,6 +209,10 @@ const struct captured_client *poison_writer_beside(const struct findings *f,
 enum truth group_sets_poison_aside(const struct findings *f,
 				   const struct captured_client *member,
 				   const struct watch_finding *g);
+void find_replay_problems(const struct findings *f, struct application *a);
+/* The last note with this fact about its service or program; NULL: there is none. */
+const struct fact *client_note(const struct findings *f,
+			       const struct application_client *c, enum fact_id id);
 void find_checklist(const struct findings *f, struct application *a);
 /* Would the run have shown it in each client of that service? */
 bool accepted_bug_was_tried(const struct findings *f, const struct accepted_finding *x);

@@ -189,9 +189,29 @@ static enum msg_id trial_of_dual_write(const struct findings *f,
 							   : MSG_TRY_TWO_PLACES;
 }
 
-/* These two are listed only for a scenario that aims at them. */
+static enum msg_id trial_of_order(const struct findings *f,
+				  UNUSED const struct application *a)
+{
+	enum msg_id why = MSG_TRY_IDS;
+
+	for (size_t i = 0; i < f->n_arrivals && why != TRIED; i++)
+		why = arrival_order_obstacle(f, &f->arrivals[i]);
+	return why;
+}
+
+static enum msg_id trial_of_replay(const struct findings *f,
+				   UNUSED const struct application *a)
+{
+	return findings_have_action(f, ACTION_REPLAYS) ? TRIED : MSG_TRY_REPLAY;
+}
+
+/* These are listed only for a scenario that aims at them. */
 static bool bug_is_listed(const struct findings *f, enum problem_kind kind)
 {
+	if (kind == PROBLEM_OUT_OF_ORDER)
+		return f->n_arrivals;
+	if (kind == PROBLEM_NOT_IDEMPOTENT)
+		return plan_replays(&f->run->header.plan);
 	if (kind == PROBLEM_DUAL_WRITE)
 		return plan_counts(&f->run->header.plan, ANOMALY_DUAL_WRITE) ||
 		       plan_has_assigned_ids(&f->run->header.plan);
@@ -282,6 +302,32 @@ static enum msg_id client_trial_of_restart(const struct client_trial *t)
 									: why;
 }
 
+/* Only then do workers overtake each other. */
+static enum msg_id client_trial_of_backlog(const struct client_trial *t)
+{
+	enum msg_id why = client_trial_of_restart(t);
+
+	return why == TRIED && !client_note(t->f, t->c, FACT_KILLED_IN_BACKLOG)
+		       ? MSG_TRY_BACKLOG
+		       : why;
+}
+
+static enum msg_id client_trial_of_replay(const struct client_trial *t)
+{
+	const struct fact *spared = client_note(t->f, t->c, FACT_NOT_REPLAYED);
+
+	if (!t->c->seen->n_groups ||
+	    (!spared && client_trial_of_results(t, false) == NOT_ITS))
+		return NOT_ITS;
+	if (!spared)
+		return client_note(t->f, t->c, FACT_REPLAYED) ? TRIED
+							      : MSG_TRY_NOT_REPLAYED;
+	if (strcmp(fact_value(spared, "why"), "transactions") == 0)
+		return MSG_TRY_TRANSACTIONS;
+	return strcmp(fact_value(spared, "why"), "unread") == 0 ? MSG_TRY_STORE_UNREAD
+								: MSG_TRY_NOT_REPLAYED;
+}
+
 static enum msg_id client_trial_of_errors(const struct client_trial *t)
 {
 	return client_trial_of_results(t, true);
@@ -333,7 +379,7 @@ static const struct known_bug {
 	{PROBLEM_ACKS, MSG_BUG_ACKS, trial_of_settings, NULL},
 	{PROBLEM_RETRIES, MSG_BUG_RETRIES, trial_of_settings, client_trial_of_retries},
 	{PROBLEM_EARLY_COMMIT, MSG_BUG_EARLY_COMMIT, trial_of_results,
-	 client_trial_of_restart},
+	 client_trial_of_backlog},
 	{PROBLEM_REPROCESSED, MSG_BUG_REPROCESSED, trial_of_results,
 	 client_trial_of_restart},
 	{PROBLEM_SKIPPED, MSG_BUG_SKIPPED, trial_of_errors, client_trial_of_errors},
@@ -344,6 +390,9 @@ static const struct known_bug {
 	 client_trial_of_bootstrap},
 	{PROBLEM_NO_FAILOVER, MSG_BUG_NO_FAILOVER, NULL, client_trial_of_failover},
 	{PROBLEM_DUAL_WRITE, MSG_BUG_DUAL_WRITE, trial_of_dual_write, NULL},
+	{PROBLEM_OUT_OF_ORDER, MSG_BUG_OUT_OF_ORDER, trial_of_order, NULL},
+	{PROBLEM_NOT_IDEMPOTENT, MSG_BUG_NOT_IDEMPOTENT, trial_of_replay,
+	 client_trial_of_replay},
 };
 
 /* Requests that were only seen to be buffered may be safe in an outbox. */

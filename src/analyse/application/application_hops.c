@@ -1,6 +1,7 @@
 /* application_hops.c - which client has lost or duplicated ids between two stages, and why. */
 #include "analyse/application/application.h"
 
+#include "analyse/application/acceptance.h"
 #include "analyse/application/application_times.h"
 #include "analyse/application/arrivals.h"
 #include "analyse/application/poisoned.h"
@@ -334,13 +335,19 @@ static void hop_judge_readers(const struct hop *h, const struct captured_client 
 	p->is_outside_kafka = h->w->arrives[h->to].kind != STAGE_TOPIC;
 }
 
-/* The service that takes the requests is known as the writer of their first topic. */
+/* The service that takes the requests is known as the writer of their first topic, unless that is a relay. */
 static struct application_client *path_entry(struct application *a,
 					     const struct workload_plan *w)
 {
 	const char *topic = path_first_topic(w);
+	const char *by = w->arrives[0].kind == STAGE_TABLE &&
+					 stage_source(w, 0) == FROM_REQUEST
+				 ? w->arrives[0].by
+				 : NULL;
 	struct topic_users u = topic_users_of(a, topic, NULL, NULL);
 
+	if (by && !(u.first && client_is_called(u.first, by)))
+		return application_entry(a, message_text(by));
 	return u.first ? topic_users_blamed(a, &u, topic)
 		       : application_entry(a, message_text(w->name));
 }
@@ -355,6 +362,23 @@ static struct application_client *hop_table_writer(const struct hop *h)
 		    h->f->run->header.plan.n_programs > 1)
 			return application_entry(h->a, arrival_stage_name(h->w, h->to));
 	return path_entry(h->a, h->w);
+}
+
+static void hop_judge_order(const struct hop *h)
+{
+	const struct arrival_stage_finding *s = &h->ids->stages[h->to];
+	const char *topic = h->w->arrives[h->to].target;
+	struct topic_users u = topic_users_of(h->a, topic, NULL, NULL);
+	struct client_problem *p = client_add_problem(
+		u.first ? topic_users_blamed(h->a, &u, topic)
+			: application_entry(h->a, arrival_stage_name(h->w, h->to)),
+		PROBLEM_OUT_OF_ORDER, 0,
+		MESSAGE(APP_OUT_OF_ORDER, s->out_of_order,
+			arrival_stage_name(h->w, h->to), (uint64_t)s->overtaken_seq,
+			(uint64_t)s->overtaking_seq));
+
+	p->is_risk = !plan_counts(&h->f->run->header.plan, ANOMALY_OUT_OF_ORDER);
+	p->example = record_ref_of(h->ids->workload, s->overtaken_seq);
 }
 
 /* What is wrong with the stage itself. Copies are named where they begin. */
@@ -392,6 +416,8 @@ static void hop_judge(struct hop *h)
 	uint64_t lost = h->ids->stages[h->to].lost - h->ids->stages[h->to].wiped;
 
 	hop_judge_stage(h);
+	if (h->ids->stages[h->to].out_of_order)
+		hop_judge_order(h);
 	if (to->kind == STAGE_TOPIC)
 		h->writers = topic_users_of(h->a, to->target, NULL, NULL);
 	if (h->writers.first) {

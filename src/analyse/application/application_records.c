@@ -69,11 +69,14 @@ static bool ids_end_doubled(const struct findings *f)
 	return false;
 }
 
-/* Has a stage duplicates, and no last one? */
-static bool ids_lose_duplicates(const struct findings *f)
+/* Has a stage duplicates, and no last one? They may still have changed a table without ids. */
+static bool ids_lose_duplicates(const struct findings *f, const struct application *a)
 {
 	bool any = false;
 
+	for (size_t i = 0; i < a->n_clients; i++)
+		if (client_has_problem(&a->clients[i], PROBLEM_NOT_IDEMPOTENT))
+			return false;
 	for (size_t i = 0; i < f->n_arrivals; i++) {
 		const struct arrival_finding *ids = &f->arrivals[i];
 
@@ -140,7 +143,7 @@ void find_record_problems(const struct findings *f, struct application *a)
 			struct client_problem *p = &c->problems[k];
 
 			p->has_usual_fix |= p->kind == PROBLEM_RESENT &&
-					    ids_lose_duplicates(f);
+					    ids_lose_duplicates(f, a);
 			if (p->count && !p->example.kind)
 				p->example = client_example(c, p);
 		}

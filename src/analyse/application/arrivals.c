@@ -70,6 +70,21 @@ static bool stage_is_beside(int stage)
 	return stage >= ARRIVED_BESIDE && stage < ARRIVED_BESIDE + TOPICS_BESIDE_MAX;
 }
 
+static void lookup_read_rank(struct id_lookup *t, const struct arrived *row)
+{
+	bool is_key = row->stage >= ARRIVED_KEY && row->stage < ARRIVED_KEY + STAGES_MAX;
+
+	if (!is_key &&
+	    (row->stage < ARRIVED_RANK || row->stage >= ARRIVED_RANK + STAGES_MAX))
+		return;
+	if (!t->ranks)
+		t->ranks = xcalloc(t->requests->n_seqs + 1, sizeof(*t->ranks));
+	if (is_key)
+		t->ranks[row->seq][row->stage - ARRIVED_KEY].key = row->count;
+	else
+		t->ranks[row->seq][row->stage - ARRIVED_RANK].rank = row->count;
+}
+
 static void lookup_read_rows(struct id_lookup *t)
 {
 	struct ledger_cursor at = {0};
@@ -87,6 +102,7 @@ static void lookup_read_rows(struct id_lookup *t)
 		if (row.workload != t->out->workload || row.seq >= t->requests->n_seqs ||
 		    row.count == 0)
 			continue;
+		lookup_read_rank(t, &row);
 		t->is_uncommitted[row.seq] |= row.stage == ARRIVED_UNCOMMITTED;
 		if (row.stage >= ARRIVED_AS_FAILED &&
 		    row.stage < ARRIVED_AS_FAILED + STAGES_MAX)
@@ -293,10 +309,13 @@ static void lookup_workload(struct id_lookup *t)
 		if (r && r->error != REQUEST_NEVER_SENT)
 			lookup_request(t, r);
 	}
+	lookup_order(t);
+	lookup_find_letter_shares(t);
 	lookup_doubts(t);
 	if (a->n_groups > 1)
 		qsort(a->groups, a->n_groups, sizeof(*a->groups), arrival_group_compare);
 	free(t->counts);
+	free(t->ranks);
 	free(t->beside);
 	free(t->is_uncommitted);
 	free(t->marked_failed);

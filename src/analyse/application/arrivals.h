@@ -26,6 +26,11 @@ struct arrival_stage_finding {
 	uint32_t least_times;
 	/* the first id whose duplicates begin here, and the first that is there more than once */
 	struct record_ref first_surplus, first_repeated;
+	/* Of a topic: the accepted ids that fall behind a later request with their key here; the first one, and that request. */
+	uint64_t out_of_order;
+	uint32_t overtaken_seq, overtaking_seq;
+	/* Two requests with one key are there, and the first was answered before the second was sent. */
+	bool is_order_judged;
 	/* It was read completely, and has or had ids: what it lacks is missing. */
 	bool is_observed;
 	/* Its role is to pass ids on: it loses nothing. */
@@ -45,6 +50,17 @@ struct arrival_group {
 	bool is_during;
 };
 
+/* Of the requests of one phase. */
+struct letter_share {
+	int phase;
+	uint64_t accepted, set_aside;
+};
+
+static inline double letter_share_of(const struct letter_share *s)
+{
+	return s->accepted ? (double)s->set_aside / (double)s->accepted : 0;
+}
+
 struct arrival_finding {
 	size_t workload;
 	/* Of its requests. An accepted one is found if it is at every stage, any other if it is at one. Duplicates are
@@ -61,6 +77,11 @@ struct arrival_finding {
 	/* Of the found ones: those in topics of dead letters instead of a stage. */
 	uint64_t set_aside;
 	struct text_list dead_letter_topics;
+	/* Before the first fault; and in the phase that exceeds that most, if one clearly does. */
+	struct letter_share usual_letters, jumped_letters;
+	/* The sum over the stages; whether one was judged. */
+	uint64_t out_of_order;
+	bool is_order_judged;
 	/* Requests that were not accepted, and are at some of the stages that need no reader; the first one's two stages. */
 	uint64_t dual_writes;
 	size_t dual_write_has, dual_write_lacks;
@@ -88,6 +109,10 @@ const struct arrival_finding *findings_arrivals(const struct findings *f,
 /* The ids that are lost behind a topic, or else before the first reader. */
 uint64_t arrival_lost(const struct findings *f, const struct arrival_finding *a,
 		      bool behind_topic);
+
+/* Why the order of its requests was not judged; MSG_COUNT: it was. */
+enum msg_id arrival_order_obstacle(const struct findings *f,
+				   const struct arrival_finding *a);
 
 /* Can it make a reader's work fail, although the reader goes on? */
 bool action_fails_processing(const struct action_finding *a);

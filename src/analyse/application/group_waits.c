@@ -276,6 +276,7 @@ void group_finish(struct wait_replay *r, struct subject_replay *s,
 {
 	struct watch_finding *w = &s->found;
 	struct span end = {ns_min(s->unseen_since_ns, r->end_ns), r->end_ns};
+	int64_t most_lag = 0;
 
 	for (size_t i = 0; i < s->n_positions; i++) {
 		const char *topic = r->now->topics[g->positions[i].topic].name;
@@ -289,6 +290,12 @@ void group_finish(struct wait_replay *r, struct subject_replay *s,
 		}
 		if (g->positions[i].is_read && !text_list_has(&w->topics, topic))
 			text_list_add(&w->topics, topic);
+		if (r->unpoisoned &&
+		    watched_position_lag(&g->positions[i], r->now) > most_lag) {
+			most_lag = watched_position_lag(&g->positions[i], r->now);
+			w->has_reached_poison = !watched_position_lag(&g->positions[i],
+								      r->unpoisoned);
+		}
 		w->end_partition_lag = ns_max(
 			w->end_partition_lag,
 			watched_position_lag(&g->positions[i],

@@ -66,6 +66,8 @@ static bool id_has_arrived(const struct id_lookup *t, uint32_t seq)
 /* The ids in one topic beside the path. */
 struct beside_ids {
 	size_t all, arrived, undisturbed, undisturbed_arrived;
+	/* the undisturbed requests that are not there */
+	size_t undisturbed_others;
 	/* the other such topics that have all of them, and those that have further ones, as bits */
 	uint64_t also_in, larger;
 };
@@ -79,6 +81,7 @@ static struct beside_ids lookup_count_beside(const struct id_lookup *t, size_t p
 
 		if (!(t->beside[r->seq] & BESIDE_BIT(place))) {
 			n.larger |= t->beside[r->seq];
+			n.undisturbed_others += request_is_undisturbed(t, r);
 			continue;
 		}
 		n.all++;
@@ -91,6 +94,13 @@ static struct beside_ids lookup_count_beside(const struct id_lookup *t, size_t p
 	return n;
 }
 
+/* The healthy application puts a few ids there instead, such as those that it rejects. Retries are meant to arrive. */
+static bool topic_is_usual_branch(const char *topic, const struct beside_ids *n)
+{
+	return n->undisturbed && n->undisturbed < n->undisturbed_others &&
+	       !str_mentions(topic, "retry");
+}
+
 /* A topic that gets ids which arrive is another branch, or one for retries. */
 static enum truth topic_has_dead_letters(const struct id_lookup *t, size_t place)
 {
@@ -101,7 +111,7 @@ static enum truth topic_has_dead_letters(const struct id_lookup *t, size_t place
 
 	if (n.undisturbed_arrived)
 		return TRUTH_NO;
-	if (ev->dead_letters > 0)
+	if (ev->dead_letters > 0 || topic_is_usual_branch(ev->topic, &n))
 		return TRUTH_YES;
 	if (is_read &&
 	    (2 * n.arrived > n.all || !topic_is_named_like_dead_letters(ev->topic)))
@@ -123,6 +133,50 @@ void lookup_find_dead_letters(struct id_lookup *t)
 			has = TRUTH_YES;
 		t->dead_letters |= has == TRUTH_YES ? BESIDE_BIT(i) : 0;
 		t->unproven_letters |= has == TRUTH_UNKNOWN ? BESIDE_BIT(i) : 0;
+	}
+}
+
+/* ---- the share of the ids ---- */
+
+/* `phase` NO_PHASE: of the undisturbed requests. */
+static struct letter_share lookup_count_letters(const struct id_lookup *t, int phase)
+{
+	const struct phase_finding *p = phase == NO_PHASE ? NULL : &t->f->phases[phase];
+	struct letter_share n = {.phase = phase};
+
+	for (size_t i = 0; i < t->requests->len; i++) {
+		const struct scheduled_record *r = &t->requests->items[i];
+
+		if (p ? r->outcome != OUTCOME_ACKED || !p->begun ||
+				    r->sent_ns < p->begin_ns || r->sent_ns >= p->end_ns
+		      : !request_is_undisturbed(t, r))
+			continue;
+		n.accepted++;
+		n.set_aside += t->beside[r->seq] & t->dead_letters &&
+			       !id_has_arrived(t, r->seq);
+	}
+	return n;
+}
+
+/* A share has jumped if it is twice the usual one, by more ids than chance gives. */
+void lookup_find_letter_shares(struct id_lookup *t)
+{
+	enum { JUMP_LEAST = 8 };
+	struct arrival_finding *a = t->out;
+	double most = JUMP_LEAST;
+
+	a->usual_letters = lookup_count_letters(t, NO_PHASE);
+	for (size_t i = 0;
+	     a->usual_letters.set_aside && i < t->f->run->header.plan.n_phases; i++) {
+		struct letter_share n = lookup_count_letters(t, (int)i);
+		double beyond = (double)n.set_aside -
+				2 * letter_share_of(&a->usual_letters) *
+					(double)n.accepted;
+
+		if (beyond < most)
+			continue;
+		most = beyond;
+		a->jumped_letters = n;
 	}
 }
 

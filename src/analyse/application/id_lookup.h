@@ -9,6 +9,11 @@
 #include "analyse/application/rules.h"
 #include "analyse/common/records.h"
 
+/* See ARRIVED_KEY. Key 0: no other id has its key. */
+struct recorded_rank {
+	uint32_t key, rank;
+};
+
 /* One workload while it is judged. */
 struct id_lookup {
 	const struct findings *f;
@@ -18,6 +23,8 @@ struct id_lookup {
 	struct damaged_list *damaged;
 	/* by sequence number, then by stage */
 	uint32_t (*counts)[STAGES_MAX];
+	/* likewise; NULL: no key recurs */
+	struct recorded_rank (*ranks)[STAGES_MAX];
 	/* EVENT_ARRIVAL of each stage; NULL: it has none */
 	const struct event *events[STAGES_MAX];
 	/* It was read completely: at the end, or else before a poison record. */
@@ -114,6 +121,7 @@ bool request_precedes_fault(const struct findings *f, const struct scheduled_rec
 /* id_dead_letters.c. First which places have dead letters; then whether they have this id. FATE_LOST: they do not. */
 void lookup_find_dead_letters(struct id_lookup *t);
 enum id_fate lookup_dead_letter(const struct id_lookup *t, uint32_t seq, size_t stage);
+void lookup_find_letter_shares(struct id_lookup *t);
 /* Notes the places of an id with such a fate. */
 void lookup_note_letters(struct id_lookup *t, uint32_t seq, enum id_fate fate);
 
@@ -127,6 +135,9 @@ void lookup_request(struct id_lookup *t, const struct scheduled_record *r);
 void lookup_duplicates(struct id_lookup *t, const struct scheduled_record *r);
 /* id_dual_writes.c: for a request that was not accepted. */
 void lookup_dual_write(struct id_lookup *t, const struct scheduled_record *r);
+
+/* id_order.c: for all requests. */
+void lookup_order(struct id_lookup *t);
 
 /* id_doubts.c: after all requests, finds why more ids may be lost or duplicated than were counted. */
 void lookup_doubts(struct id_lookup *t);

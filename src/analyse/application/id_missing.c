@@ -100,10 +100,10 @@ static bool id_is_uncommitted(const struct missing_id_case *x)
 	return stage_may_need_reader(x) && x->t->is_uncommitted[x->r->seq];
 }
 
-/* The same in a run with a poison record, and no other fault came after the request. */
+/* The same after a reader has stopped at the poison record, and no other fault came after the request. */
 static bool id_is_uncommitted_behind_poison(const struct missing_id_case *x)
 {
-	return id_is_uncommitted(x) && findings_poison_ns(x->t->f) != NEVER &&
+	return id_is_uncommitted(x) && x->t->horizon_ns != INT64_MAX &&
 	       !request_precedes_fault(x->t->f, x->r);
 }
 

@@ -31,7 +31,8 @@ static uint32_t lookup_latest_times(const struct id_lookup *t, size_t stage)
 	return most;
 }
 
-/* How often an id belongs at a stage. A table of order items, for example, has three rows for each request. */
+/* How often an id belongs at a stage. A table of order items, for example, has three rows for each request, and a reader's
+ * audit table has one for each delivery. */
 static void lookup_find_times(struct id_lookup *t, size_t i)
 {
 	struct arrival_stage_finding *s = &t->out->stages[i];
@@ -55,6 +56,14 @@ static void lookup_find_times(struct id_lookup *t, size_t i)
 	/* Further copies are usual if a tenth of the ids have them. A few may have been repeated while the application started. */
 	if (10 * with_more > all)
 		s->most_due = most;
+	if (is_found && t->plan->arrives[i].kind == STAGE_TABLE &&
+	    plan_replays(&t->f->run->header.plan) &&
+	    table_only_keeps_trail(t->plan->arrives[i].target) &&
+	    stage_source(t->plan, i) != FROM_REQUEST) {
+		s->most_due = UINT32_MAX;
+		t->may_be_replayed[i] = false;
+		return;
+	}
 	t->may_be_replayed[i] = s->most_due > s->least_due && fewest > s->least_due &&
 				fewest > lookup_latest_times(t, i);
 }

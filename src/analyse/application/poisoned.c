@@ -13,14 +13,8 @@ int64_t findings_poison_ns(const struct findings *f)
 	return NEVER;
 }
 
-bool group_stops_at_poison(const struct findings *f, const struct watch_finding *g)
-{
-	int64_t poison_ns = findings_poison_ns(f);
-
-	return poison_ns != NEVER && g->is_group && g->end_lag > 0 &&
-	       (!g->unended ||
-		g->unended->from_latest_ns > poison_ns - stall_threshold_ns(g));
-}
+/* A reader that keeps up has at most so many records that it has not committed. */
+enum { RECORDS_IN_HAND = 10 };
 
 /* Its lag right after its last commits before an instant. */
 static int64_t group_backlog_at(const struct watch_finding *g, int64_t at_ns)
@@ -34,10 +28,28 @@ static int64_t group_backlog_at(const struct watch_finding *g, int64_t at_ns)
 	return least;
 }
 
+/* One that kept up until its last commit may have fetched the record together with earlier ones. */
+static bool group_may_have_met_poison(const struct watch_finding *g)
+{
+	return g->has_reached_poison ||
+	       group_backlog_at(g, g->moved_ns) < RECORDS_IN_HAND;
+}
+
+bool group_stops_at_poison(const struct findings *f, const struct watch_finding *g)
+{
+	int64_t poison_ns = findings_poison_ns(f);
+
+	return poison_ns != NEVER && g->is_group && g->end_lag > 0 &&
+	       group_may_have_met_poison(g) &&
+	       (!g->unended ||
+		g->unended->from_latest_ns > poison_ns - stall_threshold_ns(g));
+}
+
 int64_t poison_horizon_ns(const struct findings *f, int64_t request_every_ns,
 			  int64_t saved_ns)
 {
 	int64_t poison_ns = findings_poison_ns(f), backlog = 0;
+	const struct span *paused = findings_pause_at(f, poison_ns);
 	bool is_reader_gone = saved_ns != INT64_MAX;
 
 	if (poison_ns == NEVER)
@@ -51,7 +63,10 @@ int64_t poison_horizon_ns(const struct findings *f, int64_t request_every_ns,
 					 group_backlog_at(&f->watches[i], poison_ns));
 		}
 	backlog = ns_min(backlog, (f->end_ns - f->begin_ns) / request_every_ns);
-	return is_reader_gone ? ns_min(poison_ns, saved_ns) - ID_IN_HAND_NS -
-					backlog * request_every_ns
-			      : INT64_MAX;
+	if (!is_reader_gone)
+		return INT64_MAX;
+	if (paused && !backlog)
+		return paused->from_ns;
+	return ns_min(paused ? paused->from_ns : poison_ns, saved_ns) - ID_IN_HAND_NS -
+	       backlog * request_every_ns;
 }

@@ -53,6 +53,8 @@ static void program_add_exit(struct findings *f, const struct program_finding *p
 {
 	size_t i = f->n_exits;
 
+	if (findings_replay_at(f, ev->at_ns))
+		return;
 	(void)GROW(f->exits, f->n_exits);
 	for (; i > 0 && f->exits[i - 1].at_ns > ev->at_ns; i--)
 		f->exits[i] = f->exits[i - 1];

@@ -77,6 +77,8 @@ struct watch_finding {
 	int64_t end_lag;
 	/* the greatest part of that in one partition */
 	int64_t end_partition_lag;
+	/* In the partition with the most lag, it has committed all that lies before the poison record. */
+	bool has_reached_poison;
 	/* With lag at the end: a program without `role` that was stopped before; else NULL. */
 	const char *stopped_program;
 	/* each change of its lag */

@@ -39,8 +39,10 @@ static bool wait_is_of_rehearsal(const struct wait_replay *r, struct span wait)
 void subject_add_wait(const struct wait_replay *r, struct watch_finding *w,
 		      struct span begin, struct span end, bool is_open)
 {
-	struct outage s = {.from_ns = ns_max(begin.from_ns, r->f->begin_ns),
-			   .from_latest_ns = ns_max(begin.to_ns, r->f->begin_ns),
+	const struct span *paused = findings_pause_at(r->f, begin.to_ns);
+	int64_t earliest_ns = ns_max(r->f->begin_ns, paused ? paused->to_ns : NEVER);
+	struct outage s = {.from_ns = ns_max(begin.from_ns, earliest_ns),
+			   .from_latest_ns = ns_max(begin.to_ns, earliest_ns),
 			   .to_ns = end.to_ns,
 			   .open = is_open,
 			   .action = -1};
@@ -54,7 +56,8 @@ void subject_add_wait(const struct wait_replay *r, struct watch_finding *w,
 void subject_add_usual(const struct wait_replay *r, struct watch_finding *w,
 		       struct span wait)
 {
-	if (wait.to_ns < r->f->first_fault_ns && !wait_is_of_rehearsal(r, wait))
+	if (wait.to_ns < r->f->first_fault_ns && !wait_is_of_rehearsal(r, wait) &&
+	    !spans_covered(r->f->pauses.at, r->f->pauses.len, wait))
 		w->usual_ns = ns_max(w->usual_ns, span_ns(wait));
 }
 

@@ -35,6 +35,8 @@ struct wait_replay {
 	struct watched *now;
 	/* when the producers had been stopped; NULL: not yet */
 	struct watched *written;
+	/* just before the poison records; NULL: not yet */
+	struct watched *unpoisoned;
 	struct subject_replay *subjects;
 	size_t len;
 };

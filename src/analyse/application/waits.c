@@ -1,6 +1,7 @@
 #include "analyse/application/waits.h"
 
 #include "analyse/application/group_waits.h"
+#include "analyse/application/poisoned.h"
 #include "base/mem.h"
 #include "model/plan/program.h"
 
@@ -152,13 +153,17 @@ static void subject_replay_release(struct subject_replay *s)
 void find_waits(struct findings *f)
 {
 	const struct timeline *t = &f->run->timeline;
-	int64_t read_ns = run_mark_ns(f, MARK_READ);
+	int64_t read_ns = run_mark_ns(f, MARK_READ), poison_ns = findings_poison_ns(f);
 	struct wait_replay r = {.f = f,
 				.resumed_ns = run_mark_ns(f, MARK_RESUMED),
 				.end_ns = read_ns == NEVER ? f->end_ns : read_ns};
 
-	for (size_t i = 0; i < t->len && t->at[i].at_ns <= r.end_ns; i++)
+	for (size_t i = 0; i < t->len && t->at[i].at_ns <= r.end_ns; i++) {
+		if (poison_ns != NEVER && t->at[i].at_ns >= poison_ns && r.now &&
+		    !r.unpoisoned)
+			r.unpoisoned = watched_copy(r.now);
 		replay_watch_event(&r, &t->at[i]);
+	}
 	for (size_t i = 0; i < r.len; i++)
 		subject_finish(&r, &r.subjects[i]);
 	for (size_t i = 0; i < r.len; i++) {
@@ -170,4 +175,5 @@ void find_waits(struct findings *f)
 	free(r.subjects);
 	watched_free(r.now);
 	watched_free(r.written);
+	watched_free(r.unpoisoned);
 }

@@ -76,7 +76,9 @@ static void client_find_pauses(const struct captured_run *run, struct captured_c
 
 	for (size_t i = 0; i < served->len; i++) {
 		bool is_open = i + 1 == served->len;
-		struct span gap = {served->at[i].to_ns,
+		const struct span *paused = findings_pause_at(run->f,
+							      served->at[i].to_ns);
+		struct span gap = {paused ? paused->to_ns : served->at[i].to_ns,
 				   is_open ? run->f->end_ns : served->at[i + 1].from_ns};
 		const struct span *trouble = spans_first_until(
 			&a->troubled[is_of_fetches], gap.from_ns + 1);

@@ -296,7 +296,8 @@ static void exits_add(struct findings *f, size_t event)
 				 .started_ns = exit_next_start_ns(t, event)};
 
 	if (life.end && !life_was_ended_by_action(f, &life) &&
-	    !exit_is_part_of_setup(f, &x) && !exit_is_planned(f, &x))
+	    !exit_is_part_of_setup(f, &x) && !exit_is_planned(f, &x) &&
+	    !(is_aux_service(x.node) && findings_replay_at(f, x.at_ns)))
 		*GROW(f->exits, f->n_exits) = x;
 }
 

@@ -3,6 +3,7 @@
 #include "analyse/common/steps.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "model/plan/program.h"
 
 static void note_phase(struct findings *f, const struct event *ev)
 {
@@ -59,6 +60,22 @@ static void find_user_waits(struct findings *f)
 	}
 }
 
+static void find_request_pauses(struct findings *f)
+{
+	const struct timeline *t = &f->run->timeline;
+
+	for (size_t i = 0; i < t->len; i++) {
+		const struct event *ev = &t->at[i];
+
+		if (ev->kind == EVENT_RUN && str_is(ev->text, MARK_PAUSED))
+			*GROW(f->pauses.at, f->pauses.len) = (struct span){
+				ev->at_ns, ns_max(ev->at_ns, f->end_ns)};
+		if (ev->kind == EVENT_RUN && str_is(ev->text, MARK_UNPAUSED) &&
+		    f->pauses.len)
+			f->pauses.at[f->pauses.len - 1].to_ns = ev->at_ns;
+	}
+}
+
 void find_phases(struct findings *f)
 {
 	const struct timeline *t = &f->run->timeline;
@@ -84,6 +101,7 @@ void find_phases(struct findings *f)
 			f->phases[i].end_ns = run_last_event_ns(f->run);
 	find_measurement(f);
 	find_user_waits(f);
+	find_request_pauses(f);
 	f->ended_early = run_mark_ns(f, "settled") == NEVER &&
 			 run_mark_ns(f, "not settled") == NEVER;
 }

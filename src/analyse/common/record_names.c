@@ -11,7 +11,7 @@
 struct id_series workload_id_series(const struct run *run, size_t workload)
 {
 	return (struct id_series){run->header.plan.workloads[workload].id_form,
-				  run->header.run_id, workload};
+				  run->header.run_id, workload, 0};
 }
 
 /* Of an event that tells which id a request got; else REF_NONE. */

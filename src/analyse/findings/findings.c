@@ -2,6 +2,8 @@
 
 #include "base/http_target.h"
 #include "base/mem.h"
+#include "model/plan/action.h"
+#include "model/run/client_habits.h"
 
 /* Any broker, or the application: "orders" of "http://orders:8080/new". */
 static struct message findings_single_target(const struct workload_plan *w)
@@ -77,4 +79,20 @@ int64_t run_mark_ns(const struct findings *f, const char *text)
 		    strcmp(t->at[i].text, text) == 0)
 			return t->at[i].at_ns;
 	return NEVER;
+}
+
+const struct span *findings_pause_at(const struct findings *f, int64_t at_ns)
+{
+	const struct span *p = spans_first_until(&f->pauses, at_ns);
+
+	return p && p->from_ns - RAREST_REQUESTS_NS <= at_ns ? p : NULL;
+}
+
+bool findings_replay_at(const struct findings *f, int64_t at_ns)
+{
+	for (size_t i = 0; i < f->n_actions; i++)
+		if (f->actions[i].traits & ACTION_REPLAYS && !f->actions[i].failed &&
+		    at_ns >= f->actions[i].requested_ns && at_ns <= f->actions[i].done_ns)
+			return true;
+	return false;
 }

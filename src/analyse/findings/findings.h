@@ -71,6 +71,7 @@ struct findings {
 	const char *overloaded;
 	int64_t overloaded_ns;   /* when that was found */
 	struct spans user_waits; /* with --step: between two phases, by time */
+	struct spans pauses;     /* of the requests, by kchaos; by time */
 	bool observed; /* the observer has recorded something, so missing events have a meaning */
 	struct topic_finding *topics; /* as the plan's */
 	/* of all topics of the cluster */
@@ -139,6 +140,11 @@ bool node_state_seen(const struct findings *f, enum node_condition s);
 
 /* The time of a RUN event; NEVER: there is none. */
 int64_t run_mark_ns(const struct findings *f, const char *text);
+
+/* The pause of the requests that explains a silence from then on; NULL: none does. */
+const struct span *findings_pause_at(const struct findings *f, int64_t at_ns);
+/* An end of the application then is a result of the replay, and changes no other count. */
+bool findings_replay_at(const struct findings *f, int64_t at_ns);
 
 /* The longest outage of a workload within [from, to); time outside does not count. */
 struct longest {

@@ -52,6 +52,8 @@ static struct text_list *cli_values_of(struct cli *cli, size_t option)
 {
 	switch (option) {
 	case OPTION_ARRIVES: return &cli->arrives;
+	case OPTION_DEAD_LETTERS: return &cli->dead_letters;
+	case OPTION_INVARIANT: return &cli->invariants;
 	case OPTION_HEADER: return &cli->headers;
 	case OPTION_SETUP: return &cli->setup;
 	case OPTION_PROGRAM: return &cli->programs;
@@ -124,6 +126,8 @@ void cli_release(struct cli *cli)
 		free(cli->joined[o]);
 	text_list_release(&cli->more_compose);
 	text_list_release(&cli->arrives);
+	text_list_release(&cli->dead_letters);
+	text_list_release(&cli->invariants);
 	text_list_release(&cli->headers);
 	text_list_release(&cli->programs);
 	text_list_release(&cli->setup);

@@ -1,5 +1,6 @@
 /* cmd_check.c - `kchaos check`: writes a scenario for the user's project, and runs it as `kchaos run` does. */
 #include "base/file.h"
+#include "base/http_target.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/shell_word.h"
@@ -123,6 +124,21 @@ static int check_require_application(const struct check *c, const char *path,
 	return -1;
 }
 
+/* Borrowed from the project; NULL: the URL names none of its own services. */
+static const char *check_find_entry(const struct check *c)
+{
+	const struct text_list *own = &c->project.own;
+	struct http_target to;
+
+	if (!c->request.url || http_target_parse(c->request.url, &to) ||
+	    text_list_has(&c->request.ignored, to.host))
+		return NULL;
+	for (size_t i = 0; i < own->len; i++)
+		if (strcmp(own->items[i], to.host) == 0)
+			return own->items[i];
+	return NULL;
+}
+
 static int check_read_project(struct check *c, const char *path, struct err *e)
 {
 	const struct check_project *p = &c->project;
@@ -144,6 +160,7 @@ static int check_read_project(struct check *c, const char *path, struct err *e)
 			text_list_add(&r->searched, p->caches.items[i]);
 	text_list_copy(&r->ignored, &p->tools);
 	r->services = p->all_services;
+	r->entry = check_find_entry(c);
 	r->nodes = p->first_broker ? 0 : REPLACE_USUAL_NODES;
 	if (!c->cli->count[OPTION_TRY_BOOTSTRAP])
 		return 0;
@@ -223,7 +240,10 @@ static int check_read_options(struct check *c, struct err *e)
 				    .key = cli->value[OPTION_KEY],
 				    .body = cli->value[OPTION_BODY],
 				    .arrives = cli->arrives,
+				    .dead_letters = cli->dead_letters,
 				    .setup = cli->setup,
+				    .invariants = cli->invariants,
+				    .is_in_order = cli->count[OPTION_IN_ORDER] > 0,
 				    .id_from = cli->value[OPTION_ID_FROM],
 				    .has_slow_faults = cli->count[OPTION_SLOW_FAULTS] > 0,
 				    .is_exactly_once = cli->count[OPTION_EXACTLY_ONCE] >
@@ -237,11 +257,11 @@ static int check_read_options(struct check *c, struct err *e)
 	cli_split_list(cli, OPTION_SKIP, &r->skipped);
 	for (size_t i = 0; i < r->skipped.len; i++)
 		if (!word_list_has(
-			    "refused-writes database restart deployment second-instance poison",
+			    "refused-writes database restart deployment second-instance replay poison",
 			    r->skipped.items[i]))
 			return err_set(
 				e, CODE_OPTION_VALUE,
-				"option '--skip' takes refused-writes, database, restart, deployment, second-instance and poison, not '%.100s'",
+				"option '--skip' takes refused-writes, database, restart, deployment, second-instance, replay and poison, not '%.100s'",
 				r->skipped.items[i]);
 	for (size_t i = 0; i < cli->headers.len; i++)
 		if (check_read_header(c, cli->headers.items[i], e) < 0)
@@ -311,6 +331,7 @@ static int check_run_scenario(struct check *c, struct err *e)
 			      cli->sets.len ? ", with the same --set" : "");
 	run.args = &scenario;
 	run.n_args = 1;
+	run.verifies_if_interrupted = true;
 	run.after_run = check_save_path;
 	run.after_run_arg = c;
 	run.count[OPTION_COMPOSE] = 0;

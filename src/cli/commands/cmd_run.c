@@ -60,6 +60,7 @@ static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attem
 				.keep = cli->count[OPTION_KEEP] > 0,
 				.rehearses = cli->count[OPTION_REHEARSE] > 0,
 				.ends_at_timeout = cli->ends_at_timeout,
+				.verifies_if_interrupted = cli->verifies_if_interrupted,
 				.watchdog = a->watchdog,
 				.credentials = external_credentials_place(cli, &o->plan),
 				.repeats = a->repeats,
@@ -208,6 +209,9 @@ int command_run(const struct cli *cli, struct err *e)
 	watchdog_end(a.watchdog);
 	if (rc >= 0 && run_document_write(cli, a.dir, e) < 0)
 		rc = -1;
+	if (rc >= 0 && a.was_signalled && cli->verifies_if_interrupted)
+		rc = err_set(e, CODE_INTERRUPTED,
+			     "interrupted; the verdict is about the faults until then");
 	free(a.dir);
 	return rc;
 }

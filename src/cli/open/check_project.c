@@ -78,8 +78,11 @@ static void check_project_add(struct check_project *p, const struct compose *c,
 	if (s->is_kafka || replacement_has(changes, REPLACED_BROKER, s->name))
 		return;
 	text_list_add(&p->services, s->name);
-	if (service_is_redis(s) && !s->left_out && !service_is_awaited_to_end(c, s))
+	if (service_is_only_searched(s) && !s->left_out &&
+	    !service_is_awaited_to_end(c, s))
 		text_list_add(&p->caches, s->name);
+	if (!service_is_tool(s) && !service_is_proxy(s) && !service_is_store(c, s))
+		text_list_add(&p->own, s->name);
 	if (service_is_tool(s))
 		text_list_add(&p->tools, s->name);
 	else if (!service_is_database(s))
@@ -139,4 +142,5 @@ void check_project_release(struct check_project *p)
 	text_list_release(&p->databases);
 	text_list_release(&p->tools);
 	text_list_release(&p->caches);
+	text_list_release(&p->own);
 }

@@ -18,6 +18,8 @@ struct check_project {
 	struct text_list services, databases, tools;
 	/* They are searched for ids, but not made to fail. */
 	struct text_list caches;
+	/* The others, but for proxies. */
+	struct text_list own;
 	/* Another service may be the application. */
 	bool has_application;
 	/* with those of Kafka */

@@ -34,21 +34,24 @@ static const char check_leader[] =
 	"    until: {clients: served, timeout: 60s}\n"
 	"\n";
 
-/* Of kchaos' three nodes, the second one that goes takes the majority with it. */
-static const char check_own_cluster[] = "  - name: all brokers die\n"
-					"    do:\n"
-					"      - kill: coordinator of busiest group\n";
+static const char check_leader_returns[] = "  - name: the leader returns\n"
+					   "    do:\n"
+					   "      - heal\n"
+					   "      - wait: {nodes: in-sync}\n"
+					   "    until: {clients: served, timeout: 12s}\n"
+					   "\n";
 
-static const char check_any_cluster[] =
-	"  - name: the leader returns\n"
+static const char check_write_waits[] =
+	"  # Even a client with one write at a time now waits for the broker that dies next.\n"
+	"  - name: a write waits\n"
+	"    optional: true\n"
 	"    do:\n"
-	"      - heal\n"
-	"      - wait: {nodes: in-sync}\n"
-	"    until: {clients: served, timeout: 12s}\n"
+	"      - lose-responses: {node: coordinator of busiest group, for: 4s}\n"
+	"    for: 1500ms\n"
 	"\n"
 	"  - name: all brokers die\n"
 	"    do:\n"
-	"      - kill: coordinator of busiest group, quorum-breaking\n";
+	"      - kill: coordinator of busiest group";
 
 static const char check_recovery[] =
 	"      - wait: 3s\n"
@@ -78,6 +81,16 @@ static const char check_slow_faults[] =
 	"      - kill: coordinator of busiest group\n"
 	"      - wait: 4s\n"
 	"    until: {clients: served, timeout: 60s}\n"
+	"  - name: Kafka freezes\n"
+	"    optional: true\n"
+	"    do:\n"
+	"      - heal\n"
+	"      - wait: {nodes: in-sync}\n"
+	"      - pause: brokers\n"
+	"      - wait: 65s   # longer than the usual timeouts of requests, sessions and sends\n"
+	"      - heal\n"
+	"      - wait: {nodes: in-sync}\n"
+	"    until: {clients: served, timeout: 62s}\n"
 	"  - name: long outage\n"
 	"    do:\n"
 	"      - kill: brokers\n"
@@ -97,13 +110,21 @@ static const char check_refused_writes[] =
 	"    until: {clients: served, timeout: 52s}\n"
 	"\n";
 
-static const char check_kill_in_hang[] =
-	"  # What the application has accepted and keeps in its memory is lost now.\n"
-	"  - name: killed while Kafka hangs\n"
+static const char check_kill_in_backlog[] =
+	"  # Workers overtake each other now, and what one has committed over is lost.\n"
+	"  - name: killed in a backlog\n"
 	"    optional: true\n"
 	"    do:\n"
-	"      - restart-application: {hang: 1500ms, evict: true}\n"
-	"      - wait: 3s\n"
+	"      - restart-application: {backlog: true, evict: true}\n"
+	"    until: {clients: served, timeout: 75s}\n"
+	"\n";
+
+static const char check_replay[] =
+	"  # The readers get their last records again. No store may change.\n"
+	"  - name: replay\n"
+	"    optional: true\n"
+	"    do:\n"
+	"      - replay\n"
 	"    until: {clients: served, timeout: 75s}\n"
 	"\n";
 
@@ -144,7 +165,33 @@ static void check_add_database(const struct text_list *databases, struct strbuf 
 			   "    until: {clients: served, timeout: 52s}\n\n");
 }
 
-static void check_add_kill(const struct text_list *databases, struct strbuf *out)
+/* The end of the keys of an action on the whole application, and of its line. */
+static void check_add_application_keys(const struct check_request *r, struct strbuf *out)
+{
+	if (r->entry) {
+		strbuf_addstr(out, "also: ");
+		yaml_add_literal(out, r->entry);
+		strbuf_addstr(out, ", ");
+	}
+	strbuf_addstr(out, "evict: true}\n");
+}
+
+static void check_add_kill_in_hang(const struct check_request *r, struct strbuf *out)
+{
+	strbuf_addstr(
+		out,
+		"  # What the application has accepted and keeps in its memory is lost now.\n"
+		"  - name: killed while Kafka hangs\n"
+		"    optional: true\n"
+		"    do:\n"
+		"      - restart-application: {hang: 1500ms, ");
+	check_add_application_keys(r, out);
+	strbuf_addstr(out, "      - wait: 3s\n"
+			   "    until: {clients: served, timeout: 75s}\n\n");
+}
+
+static void check_add_kill(const struct check_request *r,
+			   const struct text_list *databases, struct strbuf *out)
 {
 	strbuf_addstr(
 		out,
@@ -156,8 +203,10 @@ static void check_add_kill(const struct text_list *databases, struct strbuf *out
 		out, "      - pause: {node: [", databases,
 		"], for: 1500ms}\n"
 		"      - wait: 1s      # so that even a fast one has work in hand\n");
-	strbuf_addstr(out, "      - restart-application: {evict: true}\n"
-			   "    until: {clients: served, timeout: 75s}\n\n");
+	strbuf_addstr(out, "      - restart-application: {");
+	check_add_application_keys(r, out);
+	strbuf_addstr(out, "    until: {clients: served, timeout: 75s}\n\n");
+	strbuf_addstr(out, check_kill_in_backlog);
 }
 
 static void check_add_bootstrap(const char *broker, struct strbuf *out)
@@ -197,37 +246,51 @@ static void check_add_deployment(const struct check_request *r, struct strbuf *o
 		"  - name: deployment\n"
 		"    optional: true\n"
 		"    do:\n"
-		"      - deploy: {second_instance: %s, evict: true}\n"
-		"    until: {clients: served, timeout: 75s}\n\n",
+		"      - deploy: {second_instance: %s, ",
 		has_second ? "true" : "false");
+	check_add_application_keys(r, out);
+	strbuf_addstr(out, "    until: {clients: served, timeout: 75s}\n\n");
 }
 
-/* Without ids a kill of the application shows nothing. */
+/* It restarts the readers, and needs requests that can pause. */
+bool check_replays(const struct check_request *r)
+{
+	return r->searched.len && (r->url || r->topic || r->send) &&
+	       !text_list_has(&r->skipped, "replay") &&
+	       !text_list_has(&r->skipped, "restart");
+}
+
+/* Without ids or an invariant, a kill of the application shows nothing. */
 void check_add_phases(const struct check_request *r, struct strbuf *out)
 {
-	bool restarts = !text_list_has(&r->skipped, "restart");
+	bool restarts = !text_list_has(&r->skipped, "restart"),
+	     is_own = r->nodes || r->is_shipped;
 	struct text_list databases = {0};
 
 	if (!text_list_has(&r->skipped, "database"))
 		databases = r->databases;
 	strbuf_addstr(out, check_start);
 	strbuf_addstr(out, check_leader);
-	strbuf_addstr(out,
-		      r->nodes || r->is_shipped ? check_own_cluster : check_any_cluster);
+	/* Of kchaos' three nodes, the second one that goes takes the majority with it. */
+	strbuf_addstr(out, is_own ? "" : check_leader_returns);
+	strbuf_addstr(out, check_write_waits);
+	strbuf_addstr(out, is_own ? "\n" : ", quorum-breaking\n");
 	strbuf_addstr(out, check_recovery);
 	if (r->has_slow_faults)
 		strbuf_addstr(out, check_slow_faults);
 	if (!text_list_has(&r->skipped, "refused-writes"))
 		strbuf_addstr(out, check_refused_writes);
 	check_add_database(&databases, out);
-	if (restarts && check_follows_reader(r))
-		check_add_kill(&databases, out);
-	if (restarts && (r->arrives.len || check_finds_path(r))) {
-		strbuf_addstr(out, check_kill_in_hang);
+	if (restarts && (check_follows_reader(r) || r->invariants.len))
+		check_add_kill(r, &databases, out);
+	if (restarts && (r->arrives.len || check_finds_path(r) || r->invariants.len)) {
+		check_add_kill_in_hang(r, out);
 		check_add_deployment(r, out);
 	}
 	if (r->bootstrap_node)
 		check_add_bootstrap(r->bootstrap_node, out);
+	if (check_replays(r))
+		strbuf_addstr(out, check_replay);
 	if (!text_list_has(&r->skipped, "poison"))
 		strbuf_addstr(out, check_poison);
 }

@@ -68,20 +68,26 @@ static void check_add_cluster(const struct check_request *r, struct strbuf *out)
 	strbuf_addch(out, '\n');
 }
 
+/* COMMAND or SERVICE:COMMAND, as the keys `run` and `in`. */
+static void check_add_command(const struct check_request *r, const char *text,
+			      const char *before_run, const char *before_in,
+			      struct strbuf *out)
+{
+	size_t len = strcspn(text, ":");
+	char *service = xstrndup(text, len);
+	bool is_inside = text[len] && text_list_has(&r->services, service);
+
+	check_add_value(out, before_run, is_inside ? text + len + 1 : text, "\n");
+	if (is_inside)
+		check_add_value(out, before_in, service, "\n");
+	free(service);
+}
+
 static void check_add_setup(const struct check_request *r, struct strbuf *out)
 {
-	for (size_t i = 0; i < r->setup.len; i++) {
-		const char *text = r->setup.items[i];
-		size_t len = strcspn(text, ":");
-		char *service = xstrndup(text, len);
-		bool is_inside = text[len] && text_list_has(&r->services, service);
-
-		check_add_value(out, i ? "  - run: " : "setup:\n  - run: ",
-				is_inside ? text + len + 1 : text, "\n");
-		if (is_inside)
-			check_add_value(out, "    in: ", service, "\n");
-		free(service);
-	}
+	for (size_t i = 0; i < r->setup.len; i++)
+		check_add_command(r, r->setup.items[i],
+				  i ? "  - run: " : "setup:\n  - run: ", "    in: ", out);
 	if (r->setup.len)
 		strbuf_addch(out, '\n');
 }
@@ -114,8 +120,8 @@ static void check_add_log(const char *place, struct strbuf *out)
 	free(service);
 }
 
-static int check_add_stage(const struct check_request *r, const char *place,
-			   struct strbuf *out, struct err *e)
+static int check_add_stage(const struct check_request *r, const char *option,
+			   const char *place, struct strbuf *out, struct err *e)
 {
 	const char *colon = strchr(place, ':');
 	char *service;
@@ -123,8 +129,8 @@ static int check_add_stage(const struct check_request *r, const char *place,
 	if (!colon || colon == place || !colon[1])
 		return err_set(
 			e, CODE_OPTION_VALUE,
-			"option '--arrives' must be topic:NAME, log:SERVICE, a URL, command:TEXT or SERVICE:TEXT, not '%.100s'",
-			place);
+			"option '--%s' must be topic:NAME, log:SERVICE, a URL, command:TEXT or SERVICE:TEXT, not '%.100s'",
+			option, place);
 	if (str_starts(place, "http://") || str_starts(place, "https://")) {
 		check_add_value(out, "      - url: ", place, "\n");
 	} else if (str_starts(place, "topic:")) {
@@ -134,8 +140,8 @@ static int check_add_stage(const struct check_request *r, const char *place,
 	} else if (text_is_port_and_path(colon + 1)) {
 		return err_set(
 			e, CODE_OPTION_VALUE,
-			"option '--arrives': a URL needs its scheme, as in 'http://%.100s'",
-			place);
+			"option '--%s': a URL needs its scheme, as in 'http://%.100s'",
+			option, place);
 	} else {
 		check_add_value(out, "      - command: ", colon + 1, "\n");
 		service = xstrndup(place, (size_t)(colon - place));
@@ -157,6 +163,17 @@ static bool check_has_id(const struct check_request *r)
 		for (size_t i = 0; i < r->headers.len; i++)
 			has |= text_has_placeholder(r->headers.items[i].value, form);
 	}
+	return has;
+}
+
+static bool check_has_key(const struct check_request *r)
+{
+	bool has = text_has_key_placeholder(r->url) ||
+		   text_has_key_placeholder(r->body) ||
+		   text_has_key_placeholder(r->key) || text_has_key_placeholder(r->send);
+
+	for (size_t i = 0; i < r->headers.len; i++)
+		has |= text_has_key_placeholder(r->headers.items[i].value);
 	return has;
 }
 
@@ -255,7 +272,7 @@ static int check_add_stages(const struct check_request *r, struct strbuf *out,
 			  strcmp(first + strlen("topic:"), r->topic) == 0))
 		check_add_value(out, "      - topic: ", r->topic, "\n");
 	for (size_t i = 0; i < r->arrives.len; i++)
-		if (check_add_stage(r, r->arrives.items[i], out, e) < 0)
+		if (check_add_stage(r, "arrives", r->arrives.items[i], out, e) < 0)
 			return -1;
 	return 0;
 }
@@ -276,6 +293,11 @@ static int check_add_path(const struct check_request *r, struct strbuf *out,
 	strbuf_addstr(
 		out,
 		"    drain_quiet: 12s   # at the end, a missing id is lost after this time without progress\n");
+	strbuf_addstr(out, r->dead_letters.len ? "    dead_letters:\n" : "");
+	for (size_t i = 0; i < r->dead_letters.len; i++)
+		if (check_add_stage(r, "dead-letters", r->dead_letters.items[i], out, e) <
+		    0)
+			return -1;
 	if (r->found) {
 		check_add_found(r->found, out);
 		return 0;
@@ -316,6 +338,8 @@ static int check_add_requests(const struct check_request *r, struct strbuf *out,
 	else if (r->body)
 		check_add_value(out, "    body: ", r->body, "\n");
 	check_add_headers(&r->headers, out);
+	if (check_has_key(r))
+		strbuf_addstr(out, "    keys: 5   # {key} is 1 to 5, in turn\n");
 	if (r->every_ns)
 		strbuf_addf(out, "    every: %" PRId64 "ms\n", r->every_ns / NS_PER_MS);
 	else
@@ -335,6 +359,8 @@ static const char *check_request_option(const struct check_request *r)
 		return "arrives";
 	if (r->headers.len)
 		return "header";
+	if (r->dead_letters.len || r->is_in_order)
+		return r->is_in_order ? "in-order" : "dead-letters";
 	return r->every_ns ? "rate" : NULL;
 }
 
@@ -359,6 +385,11 @@ static int check_refuse_options(const struct check_request *r, struct err *e)
 	if ((r->method || r->id_from) && !r->url)
 		return err_set(e, CODE_OPTIONS_TOGETHER, "option '--%s' needs '--url'",
 			       r->method ? "method" : "id-from");
+	if ((r->is_in_order || r->dead_letters.len) && !check_has_id(r))
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"option '--%s' needs {id}, {uuid} or {number} in the request",
+			r->is_in_order ? "in-order" : "dead-letters");
 	if (r->key && !r->topic)
 		return err_set(e, CODE_OPTIONS_TOGETHER,
 			       "option '--key' needs '--topic'");
@@ -458,5 +489,12 @@ int check_text_write(const struct check_request *r, struct strbuf *out, struct e
 		strbuf_addstr(
 			out,
 			"  - dual_writes: 0   # a request that fails is everywhere or nowhere\n");
+	if (r->is_in_order)
+		strbuf_addstr(out, "  - out_of_order: 0\n");
+	if (r->is_exactly_once && check_replays(r))
+		strbuf_addstr(out, "  - idempotent: all\n");
+	for (size_t i = 0; i < r->invariants.len; i++)
+		check_add_command(r, r->invariants.items[i],
+				  "  - invariant:\n      run: ", "      in: ", out);
 	return 0;
 }

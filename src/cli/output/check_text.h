@@ -28,15 +28,17 @@ struct check_request {
 	/* the file that `body` is from; the scenario has only this name */
 	const char *body_file;
 	struct pair_list headers;
-	/* the values of --arrives */
-	struct text_list arrives;
-	/* those of --setup, and the services that they may begin with */
-	struct text_list setup, services;
+	/* the values of --arrives and --dead-letters */
+	struct text_list arrives, dead_letters;
+	/* those of --setup and --invariant, and the services that they may begin with */
+	struct text_list setup, invariants, services;
+	/* the service that takes the requests, unless it is only a proxy */
+	const char *entry;
 	/* services, and the words of --skip */
 	struct text_list databases, ignored, skipped;
 	/* the services in which ids are looked for */
 	struct text_list searched;
-	bool is_exactly_once, has_slow_faults;
+	bool is_exactly_once, is_in_order, has_slow_faults;
 	const char *id_from;
 	/* between two requests; 0: the run fits it to the readers */
 	int64_t every_ns;
@@ -55,6 +57,9 @@ char *check_capitals(const char *text);
 char *check_header_variable(const struct text_pair *header);
 
 int check_text_write(const struct check_request *r, struct strbuf *out, struct err *e);
+
+/* Has the scenario a replay? */
+bool check_replays(const struct check_request *r);
 
 /* A part of that, in check_phases.c. */
 void check_add_phases(const struct check_request *r, struct strbuf *out);

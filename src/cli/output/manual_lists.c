@@ -222,7 +222,7 @@ static void manual_describe_action(const struct action_row *r, struct strbuf *te
 static void manual_describe_expectation(const struct expect_row *r, struct strbuf *text)
 {
 	if (!(r->scope & EXPECT_IN_PHASE))
-		strbuf_addstr(text, " Only for the whole run.");
+		strbuf_addstr(text, " Whole run only.");
 	if (!(r->scope & EXPECT_IN_RUN))
 		strbuf_addstr(text, " Only in a phase.");
 	strbuf_addf(text, " Example: `%s`", r->example);

@@ -404,7 +404,8 @@ static int prober_open(struct client *c, struct err *e)
 	atomic_store(&c->cold, a->parts);
 	request_client_open(&a->ask, c->control, c->plan, a->place);
 	a->ask.ids = (struct id_series){c->plan->id_form, c->control->run_id,
-					(size_t)(c->plan - c->control->plan->workloads)};
+					(size_t)(c->plan - c->control->plan->workloads),
+					c->plan->keys};
 	if (c->plan->reads_ids && request_pipe_open(&a->ask, c->team->pipe, e) < 0)
 		return -1;
 	c->team->pipe = a->ask.pipe;

@@ -63,6 +63,8 @@ enum action_trait {
 	ACTION_ADDS_PARTITIONS = 1 << 26,
 	/* Its inner actions stop the application with SIGTERM. */
 	ACTION_DEPLOYS = 1 << 27,
+	/* It delivers records again, while the requests pause. */
+	ACTION_REPLAYS = 1 << 28,
 };
 
 struct action_type {

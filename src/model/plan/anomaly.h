@@ -23,6 +23,10 @@ enum anomaly {
 	ANOMALY_NONMONOTONIC_POLL,
 	/* A client of the application has crashed, or has not come back after a fault. */
 	ANOMALY_NO_RECOVERY,
+	/* A request is in a topic behind a later one with the same key. */
+	ANOMALY_OUT_OF_ORDER,
+	/* Records that were delivered again have changed a store. */
+	ANOMALY_NOT_IDEMPOTENT,
 	ANOMALY_COUNT,
 };
 

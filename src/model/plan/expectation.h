@@ -61,6 +61,9 @@ enum expect_trait {
 	EXPECT_OF_ALL_PARTITIONS = 1 << 24,
 	EXPECT_OF_DESIGN = 1 << 25,
 	EXPECT_OF_HEALTH = 1 << 26,
+
+	/* The run executes its key `run` whenever the application has drained, and records each result. */
+	EXPECT_IS_INVARIANT = 1 << 27,
 };
 
 /* What a failure means for the user, worst first. A weak design explains the outages below it. */

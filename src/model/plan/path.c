@@ -3,6 +3,7 @@
 #include "base/http_target.h"
 #include "base/mem.h"
 #include "base/utf8.h"
+#include "base/word_list.h"
 #include "model/plan/action.h"
 #include "model/plan/program.h"
 
@@ -285,4 +286,45 @@ bool phase_may_restart(const struct phase_plan *ph, const char *service)
 			return true;
 	}
 	return false;
+}
+
+int64_t plan_longest_ns(const struct plan *p)
+{
+	int64_t ns = 0;
+
+	for (size_t i = 0; i < p->n_phases; i++)
+		ns += p->phases[i].until.kind ? p->phases[i].until.timeout_ns
+					      : p->phases[i].for_ns;
+	for (size_t i = 0; i < p->n_workloads; i++)
+		ns += workload_has_ids(&p->workloads[i])
+			      ? p->workloads[i].drain_timeout_ns
+			      : 0;
+	return ns;
+}
+
+bool table_only_keeps_trail(const char *name)
+{
+	return name_has_word(
+		name,
+		"audit audits aud log logs history trail trace traces attempts revinfo outbox dlq dlt dead errors failures");
+}
+
+char *workload_entry_host(const struct workload_plan *w)
+{
+	struct http_target to;
+
+	return w->kind == WORKLOAD_REQUEST && w->ask == OPERATION_HTTP && w->target &&
+			       !http_target_parse(w->target, &to)
+		       ? xstrdup(to.host)
+		       : NULL;
+}
+
+static bool action_plans_replay(const struct action_plan *a)
+{
+	return action_traits(a->kind) & ACTION_REPLAYS;
+}
+
+bool plan_replays(const struct plan *p)
+{
+	return plan_first_action(p, action_plans_replay) != NULL;
 }

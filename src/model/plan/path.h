@@ -56,6 +56,15 @@ char *path_text(const struct workload_plan *w);
 struct stage_plan stage_plan_copy(const struct stage_plan *s);
 void stage_plan_release(struct stage_plan *s);
 
+/* By its name: an audit table, a log, an outbox or dead letters. A correct reader may add a row for each delivery. */
+bool table_only_keeps_trail(const char *name);
+/* The host of the URL of its requests, which may be a service; NULL: it has none. Caller frees. */
+char *workload_entry_host(const struct workload_plan *w);
+bool plan_replays(const struct plan *p);
+
+/* About the longest that its phases and the wait for ids can take. */
+int64_t plan_longest_ns(const struct plan *p);
+
 /* Are roles decided at the end of this phase? -1 stands for the warm-up. */
 bool plan_decides_roles_after(const struct plan *p, int phase);
 

@@ -20,6 +20,10 @@
 /* A RUN event before the first fault: the requests had paused for a slow reader. Earlier waits are kchaos' doing. */
 #define MARK_RESUMED "requests resumed"
 
+/* RUN events at any time: kchaos pauses the requests, and sends them again. A silence that begins in between is its doing. */
+#define MARK_PAUSED   "requests paused"
+#define MARK_UNPAUSED "requests go on"
+
 static inline bool program_is_service(const struct workload_plan *w)
 {
 	return w->client && strcmp(w->client, CLIENT_SERVICE) == 0;

@@ -32,6 +32,35 @@ bool text_has_placeholder(const char *text, enum id_form form)
 	return text && placeholder_find(text, text, form);
 }
 
+static const char *key_placeholder_find(const char *text, const char *from)
+{
+	const char *at = strstr(from, KEY_PLACEHOLDER);
+
+	while (at && at > text &&
+	       (at[-1] == '$' || (at[-1] == '{' && at[strlen(KEY_PLACEHOLDER)] == '}')))
+		at = strstr(at + 1, KEY_PLACEHOLDER);
+	return at;
+}
+
+bool text_has_key_placeholder(const char *text)
+{
+	return text && key_placeholder_find(text, text);
+}
+
+/* Takes the text. */
+static char *request_key_fill(char *text, int64_t key)
+{
+	struct strbuf out = STRBUF_INIT;
+	const char *from = text;
+
+	for (const char *at; (at = key_placeholder_find(text, from));
+	     from = at + strlen(KEY_PLACEHOLDER))
+		strbuf_addf(&out, "%.*s%" PRId64, (int)(at - from), from, key);
+	strbuf_addstr(&out, from);
+	free(text);
+	return strbuf_detach(&out);
+}
+
 const char *request_id_write(char out[REQUEST_ID_MAX], const struct id_series *s,
 			     uint32_t seq)
 {
@@ -65,7 +94,8 @@ char *request_id_fill(const char *text, const struct id_series *s, uint32_t seq)
 		from = at + strlen(id_placeholder(s->form));
 	}
 	strbuf_addstr(&out, from);
-	return strbuf_detach(&out);
+	return s->keys ? request_key_fill(strbuf_detach(&out), seq % s->keys + 1)
+		       : strbuf_detach(&out);
 }
 
 /* ---- searching ---- */

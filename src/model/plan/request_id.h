@@ -23,7 +23,13 @@ struct id_series {
 	uint32_t run;
 	/* index in the plan, below 100 */
 	size_t workload;
+	/* KEY_PLACEHOLDER stands for 1 to this number, in turn; 0: it is plain text */
+	int64_t keys;
 };
+
+#define KEY_PLACEHOLDER "{key}"
+/* Neither "${key}" nor "{{key}}" counts. `text` may be NULL. */
+bool text_has_key_placeholder(const char *text);
 
 /* "{uuid}" */
 const char *id_placeholder(enum id_form form);
@@ -33,7 +39,7 @@ bool text_has_placeholder(const char *text, enum id_form form);
 /* Returns `out`. */
 const char *request_id_write(char out[REQUEST_ID_MAX], const struct id_series *s,
 			     uint32_t seq);
-/* The text with the id in the place of each placeholder. Caller frees. NULL for NULL. */
+/* The text with the id or key in the place of each placeholder. Caller frees. NULL for NULL. */
 char *request_id_fill(const char *text, const struct id_series *s, uint32_t seq);
 
 typedef void id_found_fn(void *arg, uint32_t seq);

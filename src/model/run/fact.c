@@ -95,6 +95,14 @@ char *fact_sentence(const struct fact *f, enum lang lang)
 	return strbuf_detach(&out);
 }
 
+bool fact_is_for_account(const struct fact *f)
+{
+	enum fact_id id = fact_id(f);
+
+	return id == FACT_NO_SECOND_INSTANCE ||
+	       (id >= FACT_TABLES_LISTED && id <= FACT_TABLE_NOT_COMPARED);
+}
+
 bool fact_is_fatal(const struct fact *f)
 {
 	enum fact_id id = fact_id(f);

@@ -64,12 +64,20 @@
 	  "когда {service} завершился, в его логе было: {line}") \
 	X(RATE_LOWERED, "rate_lowered", "group {group} processes about {pace} records a second, so the rate is lowered to {rate}/s; '--rate' sets it", \
 	  "группа {group} обрабатывает около {pace} записей в секунду, поэтому темп снижен до {rate}/с; его задаёт --rate") \
+	X(RATE_LOWERED_FOR_TOPIC, "rate_lowered_for_topic", "topic {topic} gets only about {pace} requests a second, so the rate is lowered to {rate}/s; '--rate' sets it", \
+	  "до топика {topic} доходит лишь около {pace} запросов в секунду, поэтому темп снижен до {rate}/с; его задаёт --rate") \
 	X(RATE_UNFITTED, "rate_unfitted", "group {group} is behind before the first fault; if it is slow, give a lower '--rate'", \
 	  "группа {group} отстаёт ещё до первого отказа; если она медленная, задайте --rate пониже") \
 	/* notes for the account of what was checked */ \
 	X(TABLES_LISTED, "tables_listed", "the tables of {service} were listed", NULL) \
 	X(TABLE_TRANSIENT, "table_transient", "table {table} of database {database} in {service} does not keep its rows ({why})", NULL) \
 	X(TABLE_WRITTEN, "table_written", "table {table} of database {database} in {service} was written to", NULL) \
+	X(KILLED_IN_BACKLOG, "killed_in_backlog", "{reader} was killed after a commit within a backlog of {records} records", NULL) \
+	X(REPLAYED, "replayed", "{reader} got {records} records again", NULL) \
+	X(NOT_REPLAYED, "not_replayed", "the replay says nothing about {reader} ({why})", NULL) \
+	X(REPLAY_ENDED, "replay_ended", "{reader} ended when it got records again", NULL) \
+	X(REPLAY_CHANGED, "replay_changed", "{reader} changed {rows} rows of table {table} in {service} at a replay, such as '{before}' to '{after}'", NULL) \
+	X(TABLE_NOT_COMPARED, "table_not_compared", "the replay says nothing about table {table} ({why})", NULL) \
 	/* a client cannot go on */ \
 	X(FATAL_SAME_ID, "fatal_same_id", "fatal: {error}; replaced the producer by one with the same transactional id", \
 	  "фатальная ошибка {error}; создан новый продюсер с тем же transactional.id") \
@@ -141,6 +149,8 @@ void fact_partitions(const struct fact *f, struct ids *out);
 /* Caller frees. */
 char *fact_sentence(const struct fact *f, enum lang lang);
 
+/* Is it a note that only the analysis reads? */
+bool fact_is_for_account(const struct fact *f);
 bool fact_is_fatal(const struct fact *f);
 bool fact_starts_client(const struct fact *f);
 bool fact_ends_client(const struct fact *f);

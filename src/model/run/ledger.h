@@ -89,6 +89,10 @@ enum {
 	ARRIVED_UNCOMMITTED = 200,
 	/* plus the index of a table: its row has a status such as FAILED */
 	ARRIVED_AS_FAILED = 210,
+	/* Plus the index of a topic, for ids whose first record shares its key and partition with that of another id. The
+	 * count is a number for that key, and one that grows with the offset. */
+	ARRIVED_KEY = 220,
+	ARRIVED_RANK = 230,
 };
 
 /* The id of a request was found at a stage of its workload's `arrives`. */

@@ -85,7 +85,7 @@ static json_t *arrival_groups_json(const void *context, const void *finding)
 	const struct arrival_finding *a = finding;
 	const struct results *r = context;
 	struct id_series ids = {r->header.plan.workloads[a->workload].id_form,
-				r->header.run_id, a->workload};
+				r->header.run_id, a->workload, 0};
 	json_t *list = json_array();
 
 	for (size_t i = 0; i < a->n_groups; i++) {
@@ -133,6 +133,8 @@ static const struct json_row arrival_rows[] = {
 	 "accepted, and in a topic of dead letters instead of a stage"},
 	{"dual_writes", ARRIVAL(dual_writes),
 	 "not accepted, and at only some of the stages that need no reader"},
+	{"out_of_order", ARRIVAL(out_of_order), "behind a later request with their key"},
+	{"order_judged", ARRIVAL(is_order_judged), NULL},
 	{"refused_found", ARRIVAL(tally.rejected_found), "refused, but found at a stage"},
 	{"unknown_found", ARRIVAL(tally.unknown_found),
 	 "without a response, but found at a stage"},

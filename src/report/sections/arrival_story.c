@@ -1,5 +1,6 @@
 #include "report/sections/arrival_story.h"
 
+#include "analyse/findings/phase_name.h"
 #include "base/mem.h"
 #include "model/plan/request_id.h"
 
@@ -98,7 +99,7 @@ static void story_add_groups(struct sentences *all, const struct findings *f,
 {
 	size_t most = is_full ? ARRIVAL_GROUPS_FULL : ARRIVAL_GROUPS_BRIEF;
 	struct id_series ids = {arrival_plan(f, a)->id_form, f->run->header.run_id,
-				a->workload};
+				a->workload, 0};
 	uint64_t left_out = 0;
 
 	for (size_t i = 0; i < a->n_groups; i++) {
@@ -161,6 +162,15 @@ static void story_add_unjudged(struct sentences *all, const struct findings *f,
 {
 	const struct arrival_finding *a = s->ids;
 
+	if (a->jumped_letters.set_aside)
+		sentences_add(
+			all, SENTENCE_DETAIL,
+			MESSAGE(ARRIVAL_LETTERS_JUMP, a->usual_letters.set_aside,
+				a->usual_letters.accepted, a->jumped_letters.set_aside,
+				a->jumped_letters.accepted,
+				message_phase_name(
+					&f->run->header.plan
+						 .phases[a->jumped_letters.phase])));
 	if (a->before_start)
 		sentences_add(all, SENTENCE_DETAIL,
 			      MESSAGE(ARRIVAL_BEFORE_START, a->before_start));

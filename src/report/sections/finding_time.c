@@ -46,6 +46,8 @@ struct span problem_time(const struct findings *f, const struct application_clie
 		return time_of_client_exit(f, c);
 	if (p->kind == PROBLEM_POISON)
 		return time_of_action(f, "poison");
+	if (p->kind == PROBLEM_NOT_IDEMPOTENT)
+		return time_of_action(f, "replay");
 	if (p->kind == PROBLEM_IGNORES_SIGTERM)
 		return time_of_action(f, "deploy");
 	return problem_fails(p, ANOMALY_NO_RECOVERY) ? c->still : (struct span){0};

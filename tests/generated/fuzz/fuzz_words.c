@@ -275,7 +275,7 @@ static void find_assigned_id(const char *text, size_t n)
 /* The same ids are found in the whole text as byte by byte, also those that were put into it. */
 static void request_ids(const char *text, size_t n)
 {
-	struct id_series series = {(enum id_form)(ID_TEXT + n % 3), 1, 0};
+	struct id_series series = {(enum id_form)(ID_TEXT + n % 3), 1, 0, 0};
 	char *filled = request_id_fill(text, &series, 7);
 	uint64_t at_once = 0, in_pieces = 0;
 	struct id_search search;

@@ -1,12 +1,14 @@
 #!/bin/bash
 # Ids are found in MongoDB, by both of its shells, and in Redis. What vanishes by design is named, and not judged.
 # The worker's log is the truth. CASES chooses some.
-# Covers: src/arrival/store_script src/arrival/table_writes src/run/run_tables tests/data/applications/documents/
+# Covers: src/stores/ src/arrival/table_writes src/run/run_tables tests/data/applications/documents/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 # shellcheck source=tests/live/application/frameworks_lib.sh
 . "$here/frameworks_lib.sh"
+# shellcheck source=tests/live/application/stores_lib.sh
+. "$here/stores_lib.sh"
 
 kept_name() { echo "documents-$1"; }
 
@@ -59,6 +61,21 @@ redis() {
 	live check "Redis is not made to fail" test "$(grep -c fail-database "$work/$name-project/kchaos-check.yaml")" = 0
 	live check "the saved scenario is valid" "$KCHAOS" validate -q "$work/$name-project/kchaos-check.yaml"
 }
+
+# counts IMAGE PORT COMMAND TABLE
+counts() {
+	live prepare "$1" count "$2" "$3"
+	live replay_instead "$work/$name-project/store.yaml"
+	run "$name" "$work/$name-project/store.yaml"
+	check "$1: a reader that counts deliveries fails" is $rc 1 "$name"
+	check "$1: its total is named" says 'worker: not idempotent: 1 row of .totals'
+	check "$1: its invoices and its cache are not" test -z "$(grep -E 'of .(invoice|cache|sessions)' "$work/$name.out")"
+	live check "$1: its ordinary data is on the path" path_ends_in "$4"
+}
+
+mongo_counts() { counts mongo:4 27017 mongod invoices; }
+mongosh_counts() { counts mongo:8 27017 mongod invoices; }
+redis_counts() { counts redis:1 6380 'redis-server --port 6380 --requirepass example-password --maxmemory-policy allkeys-lru' 'invoice:\*'; }
 
 cases=${CASES:-mongo-correct,mongo-drops,redis}
 for name in ${cases//,/ }; do

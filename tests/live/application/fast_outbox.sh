@@ -1,6 +1,6 @@
 #!/bin/bash
 # An outbox whose rows last for milliseconds is found, in PostgreSQL, in MariaDB, and by both shells of MongoDB. STORES chooses some.
-# Covers: src/arrival/table_script src/arrival/store_script src/arrival/places src/arrival/path_order tests/data/applications/outbox/
+# Covers: src/stores/ src/arrival/places src/arrival/path_order tests/data/applications/outbox/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # On PostgreSQL and MariaDB: large tables, binary UUIDs and unusual logins are read, each reader and branch is judged by
 # itself, and a PASS names what it does not cover. The workers' logs are the truth. CASES chooses some.
-# Covers: src/arrival/table_ src/arrival/stage_roles src/run/run_tables src/fault/database_login tests/data/applications/stores/
+# Covers: src/arrival/table_ src/arrival/stage_roles src/run/run_tables src/stores/ tests/data/applications/stores/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -87,6 +87,15 @@ two_records() {
 	check "no record counts beside its request" says 'FAIL [0-9]+ of [0-9]+ accepted requests lost ✗'
 	check "the fix is to wait for the result" says 'Fix: report success only after the result'
 	live check "the path has the copies" grep -q 'topic orders ×2' "$work/$name.err"
+}
+
+replayed() {
+	live prepare_stores "$name" 'worker.py billing retry invoices' 'worker.py shipping retry отправки letters'
+	live replay_instead "$work/$name-project/databases.yaml"
+	fail_databases
+	check "a letter for each delivery fails" is $rc 1 "$name"
+	check "its writer alone is blamed: $(problems False)" test "$(problems False)" = second:not-idempotent
+	check "the replay adds no duplicates" test "$(field "$name" 'r["arrivals"][0]["duplicated"]')" = 0
 }
 
 prepare_tls() {

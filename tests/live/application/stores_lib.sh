@@ -11,3 +11,8 @@ prepare_stores() {
 	for table in INVOICES EVENTS SHIPMENTS LETTERS; do sed -i "s/@$table@/${!table:-1}/" "$to"/*.sql; done
 	printf '%s\n' "LIBRARIES=$libraries" "FIRST=$2" "SECOND=$3" 'KAFKA={}' "${@:4}" >"$to/.env"
 }
+
+# replay_instead SCENARIO : its database does not fail, and its readers get records again.
+replay_instead() {
+	sed -i 's/- fail-database: .*/- replay/; s/name: database fails/name: replay/; /- wait: 3s/d; /- heal/d; $a\  - idempotent: all' "$1"
+}

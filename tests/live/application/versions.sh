@@ -8,7 +8,7 @@ set -uo pipefail
 # shellcheck source=tests/live/application/frameworks_lib.sh
 . "$here/frameworks_lib.sh"
 readonly versions=$top/tests/data/applications/versions folder=${LIBRARIES:-$top/build/libraries}/versions
-IFS=', ' read -ra pairs <<<"${PAIRS:-aiokafka-coordinator,sarama-backoff,kafkajs-restart,java-commits,kafka-python-expiry,sarama-muted}"
+IFS=', ' read -ra pairs <<<"${PAIRS:-aiokafka-coordinator,sarama-backoff,sarama-one-write,kafkajs-restart,java-commits,kafka-python-expiry,sarama-muted}"
 ! is_live || command -v go >/dev/null || skip_all "Go is not installed"
 
 check_versions() {

@@ -56,6 +56,9 @@ CASES: list[tuple[str, str | None, str, str | None, str]] = [
     ("isr_changes", "at_most=2", "live-questions-flapping", None, "8 changes of the ISR"),
     ("stalled", "group=mailer at_most=60s", "planted-clients", None, "2 min 11 s"),
     ("dual_writes", None, "design-dual-write", None, "31 failed requests"),
+    ("out_of_order", "at_most=0", "bank-bugs", None, "21 requests"),
+    ("idempotent", "readers=all", "bank-bugs", None, "not idempotent: first"),
+    ("invariant", None, "bank-bugs", None, "it broke after 'killed while Kafka hangs'"),
     ("recovered", None, "planted-clients", None, "mailer: did not come back"),
 ]
 

@@ -10,7 +10,7 @@ from histories import mistakes
 from recording import Recording
 
 ABOUT_RECORDS = ("lost", "duplicated", "reordered", "unaccounted", "torn_transactions", "aborted_visible", "not_exactly_once",
-                 "dual_writes", "redelivered", "rejected", "skipped", "vanished", "inconsistent_offsets", "nonmonotonic_polls")
+                 "dual_writes", "out_of_order", "redelivered", "rejected", "skipped", "vanished", "inconsistent_offsets", "nonmonotonic_polls")
 COUNTED_AS = {"dual-write": "dual_writes", **dict.fromkeys(("no-idempotence", "sent-again", "processed-twice", "identical-copies"), "duplicated")}
 
 

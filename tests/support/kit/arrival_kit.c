@@ -1,9 +1,9 @@
 #include "arrival_kit.h"
 
-#include "arrival/table_script.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "cluster/cluster_ops.h"
+#include "stores/script.h"
 #include "unit.h"
 
 struct arrival_kit arrival;
@@ -56,7 +56,7 @@ static int table_call(struct arrival_table *t, const char *function, struct strb
 	return code;
 }
 
-/* As table_script.h. Any other command prints itself. */
+/* As stores/script.h. Any other command prints itself. */
 static int database_exec(UNUSED struct cluster *c, const struct node *n,
 			 const struct streamed_command *command, int *out_code,
 			 UNUSED struct strbuf *errors, UNUSED struct err *e)
@@ -160,7 +160,7 @@ struct watched_group *arrival_group(const char *topic, int64_t offset)
 
 void arrival_send(const char *outcomes)
 {
-	arrival.sent.series = (struct id_series){ID_TEXT, BENCH_RUN, 0};
+	arrival.sent.series = (struct id_series){ID_TEXT, BENCH_RUN, 0, 0};
 	for (; *outcomes; outcomes++)
 		GROW(arrival.sent.at, arrival.sent.len)->is_accepted = *outcomes == 'a';
 }

@@ -365,6 +365,8 @@ static void drive(struct running_scenario *r, const char *journal)
 	event_queue_release(&r->queue);
 	node_labels_release(&r->node_labels);
 	client_waits_release(&r->client_waits);
+	ids_release(&r->invariants.broken);
+	running_free_arrivals(r);
 	action_progress_release(&r->actions);
 }
 

@@ -9,7 +9,7 @@
 
 enum { SEQS = 3 };
 
-static const struct id_series series = {ID_TEXT, BENCH_RUN, 0};
+static const struct id_series series = {ID_TEXT, BENCH_RUN, 0, 0};
 static struct bench bench;
 static atomic_bool cancel;
 static struct stage_context context;

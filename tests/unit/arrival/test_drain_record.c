@@ -76,9 +76,10 @@ static const struct {
 } tables[] = {
 	{"01", "0@0 1@0 ", 2, 0, 1, true, true},
 	{"0 01 011-2", "0@0 1@0 1@0 2@0 2@210 ", 4, 0, 2, true, true},
-	{"0", "0@0 ", 6, 0, 2, true, true},
-	{"0 0. 0.. 0... 0....", "0@0 ", 6, 2, 2, true, true},
-	{"0 ! 0", "0@0 ", 8, 0, 2, true, true},
+	{"0", "0@0 ", 6, 0, 7, true, true},
+	{"0 0. 0.. 0... 0....", "0@0 ", 6, 2, 7, true, true},
+	{"0 ! 0", "0@0 ", 8, 0, 9, true, true},
+	{"1", "1@0 ", 6, 0, 2, true, true},
 	{"*01", "0@0 1@0 ", 2, 0, 1, true, true},
 	{"01 !", "", 6, 0, 1, true, false},
 	{"0 1 0 1 0 1 0 1 0 1 0", "1@0 ", 9, 0, 10, false, true},
@@ -99,12 +100,18 @@ LOOP_TEST(the_wait_ends_after_the_calm_the_quiet_time_or_the_timeout, ARRAY_LEN(
 	assert_rows(tables[_i].rows);
 }
 
+static void catch_up(void)
+{
+	while (!drain_catch_up(drain, false))
+		stage_pause(&arrival.context, NS_PER_S);
+}
+
 LOOP_TEST(catching_up_ends_when_nothing_is_missing_or_moves, ARRAY_LEN(tables))
 {
 	arrival.plan->drain_timeout_ns = 9 * NS_PER_S;
 	add_table("rows", tables[_i].ids);
 	drain = drain_of("aa-");
-	drain_catch_up(drain);
+	catch_up();
 	ck_assert_int_eq(arrival.tables[0].readings, tables[_i].catch_up_readings);
 }
 
@@ -113,7 +120,7 @@ TEST(an_interruption_ends_each_wait)
 	add_table("rows", "0");
 	drain = drain_of("aa");
 	atomic_store(&arrival.cancel, true);
-	drain_catch_up(drain);
+	drain_read_stages(drain);
 	drain_all(&drain, 1, 0);
 	drain_all(NULL, 0, 0);
 	ck_assert_int_eq(arrival.tables[0].readings, 1);
@@ -170,7 +177,7 @@ LOOP_TEST(other_topics_are_read_only_while_an_id_is_missing, 2)
 	add_table("rows", _i ? "" : "0");
 	drain = drain_of("a");
 	arrival.now_ns = arrival.step_ns;
-	drain_catch_up(drain);
+	catch_up();
 	drain_add_events(drain, &events);
 	ck_assert_int_eq(events.at->late_ns, (_i ? 75 : 25) * NS_PER_S);
 	ck_assert_pstr_eq(events.at->topic, _i ? "retry" : NULL);

@@ -1,8 +1,8 @@
 /* Which places every request passes, how often, and what waits for a table. */
 #include "arrival/path_survey.h"
-#include "arrival/table_script.h"
 #include "arrival_kit.h"
 #include "base/mem.h"
+#include "stores/script.h"
 #include "unit.h"
 
 static struct path_survey survey;

@@ -6,7 +6,7 @@
 
 enum { IDS = 20 };
 
-static const struct id_series series = {ID_TEXT, 1, 0};
+static const struct id_series series = {ID_TEXT, 1, 0, 0};
 static char app[] = "app", got[] = "GOT", *dir;
 static struct stage_plan plan;
 static struct stage_context context;

@@ -56,3 +56,32 @@ TEST(a_command_that_did_not_run_is_inconclusive)
 	params_set(fake_expect(&judged_run, "command", RUN), "run", "true", 0);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 }
+
+/* The exit codes before and after the fault at 10 s; -2: it was not run then. */
+static const struct {
+	int before, after;
+	enum verdict verdict;
+	const char *sentence;
+} invariants[] = {
+	{0, 0, VERDICT_PASS, "exit code 0"},
+	{0, 1, VERDICT_FAIL, "invariant './books': it broke after 'fault'"},
+	{0, -2, VERDICT_INCONCLUSIVE, "did not finish its work after 'fault'"},
+	{-2, -2, VERDICT_INCONCLUSIVE, "ended before the command"},
+};
+
+LOOP_TEST(an_invariant_must_hold_after_the_last_fault, ARRAY_LEN(invariants))
+{
+	params_set(fake_expect(&judged_run, "invariant", RUN), "run", "./books", 0);
+	fake_action(&judged_run, "kill", 1, 10000, 10100);
+	for (int i = 0; i < 2; i++) {
+		struct event ev = EVENT(CHECK, MS(i ? 30500 : 9000));
+
+		ev.action = 0;
+		ev.exit_code = i ? invariants[_i].after : invariants[_i].before;
+		if (ev.exit_code >= 0)
+			fake_event(&judged_run, ev);
+	}
+	verdict_expect(invariants[_i].verdict);
+	ck_assert_msg(strstr(said.sentence.en, invariants[_i].sentence), "%s",
+		      said.sentence.en);
+}

@@ -33,8 +33,8 @@ TEST(every_action_is_tortured)
 {
 	for (size_t a = 0; a < action_count(); a++) {
 		const struct action_row *row = action_row_at(a);
-		/* A poison record needs real brokers, and has nothing to revert. */
-		bool is_there = row->type.traits & ACTION_POISONS;
+		/* A poison record and a replay need real brokers, and have nothing to revert. */
+		bool is_there = row->type.traits & (ACTION_POISONS | ACTION_REPLAYS);
 
 		for (size_t i = 0; i < t.plan.n_phases; i++)
 			for (size_t k = 0; k < t.plan.phases[i].n_actions; k++)

@@ -81,7 +81,16 @@ LOOP_TEST(no_action_leaves_a_fault_in_the_users_data, action_count())
 	const char *name = action_row_at((size_t)_i)->type.name;
 
 	give_data_to_user();
-	if (word_list_has(refused, name)) {
+	if (strcmp(name, "replay") == 0) {
+		struct action_ctx ctx = {.cluster = fake_cluster(t.fake),
+					 .plan = &t.plan};
+
+		ctx.topology = cluster_topology(ctx.cluster);
+		ck_assert_int_lt(
+			action_find(name)->possible(&ctx, &(struct action_plan){0}, &e),
+			0);
+		ck_assert_int_eq(e.code, CODE_USERS_DATA);
+	} else if (word_list_has(refused, name)) {
 		ck_assert(!torture_run_one(&t, first_of(name)));
 		ck_assert_ptr_null(strstr(fake_cluster_calls(t.fake), "help"));
 		ck_assert_ptr_null(strstr(fake_cluster_calls(t.fake), "kill"));

@@ -74,7 +74,7 @@ static const struct {
 	const char *keys, *image;
 	int inside, on_host;
 } shapes[] = {
-	{"image: 'apache/kafka:latest', ports: ['9092:9092']", "apache/kafka:4.3.1", 9092,
+	{"image: 'apache/kafka:latest', ports: ['9092:9092']", "apache/kafka:4.4.0", 9092,
 	 9092},
 	{"image: 'apache/kafka:4.0.0', ports: ['19092:9092']", "apache/kafka:4.0.0", 9092,
 	 19092},
@@ -84,7 +84,7 @@ static const struct {
 	 "apache/kafka:3.9.1", 29092, 9092},
 	{"image: 'confluentinc/cp-server:8.0.0', ports: ['9092:9092'], environment: {"
 	 "KAFKA_PROCESS_ROLES: 'broker,controller', KAFKA_LISTENERS: 'A://:9092,CONTROLLER://:9093'}",
-	 "apache/kafka:4.3.1", 9092, 9092},
+	 "apache/kafka:4.4.0", 9092, 9092},
 	{"image: 'bitnami/kafka:3.6', ports: ['9094:9094'], environment: ["
 	 "'KAFKA_CFG_PROCESS_ROLES=controller,broker',"
 	 "'KAFKA_CFG_LISTENERS=PLAINTEXT://:9092,CONTROLLER://:9093,EXTERNAL://:9094',"

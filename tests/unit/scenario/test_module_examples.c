@@ -11,7 +11,7 @@ static const char head[] =
 	"  hosts:\n"
 	"    a: {engine: 'unix:///a', address: 192.0.2.1, engine_stop: x, engine_kill: x, engine_start: x}\n"
 	"topics: {payments: {partitions: 6, replication: 2}}\n"
-	"watch: {topics: [orders]}\n"
+	"watch: all\n"
 	"workloads:\n"
 	"  checkout: {produce: payments, rate: 200/s}\n"
 	"  ledger: {consume: payments, group: ledger, members: 2}\n"
@@ -23,7 +23,8 @@ static struct strbuf errors;
 /* `phase` has its keys, beside name and length. */
 static int parse_with(const char *phase)
 {
-	char *text = xasprintf("%sphases: [{name: p, for: 5m, %s}]\n", head, phase);
+	char *text = xasprintf("%scapture: true\nphases: [{name: p, for: 5m, %s}]\n",
+			       head, phase);
 	struct scenario_source source = {
 		.path = "x.yaml", .text = text, .len = strlen(text), .trust_files = true};
 	struct diags d = DIAGS_INIT;

@@ -1,4 +1,6 @@
-"""worker.py retry|drop mongo|redis : keeps each order in that store, and also in places from which it vanishes by design."""
+"""worker.py retry|drop|count mongo|redis : keeps each order in that store, and also in places from which it vanishes by design.
+
+With `count`, it also adds one to a total for each delivery, and stores its data in other usual ways."""
 import datetime
 import sys
 import time
@@ -13,6 +15,8 @@ policy, store = sys.argv[1:]
 
 def keep_in_mongo(order):
     shop.invoices.replace_one({"_id": uuid.UUID(order)}, {"lines": [{"amount": 1}]}, upsert=True)
+    if policy == "count":
+        shop.totals.update_one({"_id": "all"}, {"$inc": {"orders": 1}}, upsert=True)
 
 
 def cache_in_mongo(order):
@@ -22,6 +26,8 @@ def cache_in_mongo(order):
 
 def keep_in_redis(order):
     keys.hset(f"invoice:{order}", "amount", 1)
+    if policy == "count":
+        keys.pipeline().expire(f"invoice:{order}", 30 * 86400).set("invoice:lock", 1, ex=100).incr("totals").execute()
 
 
 def cache_in_redis(order):
@@ -48,8 +54,8 @@ def process(order):
 
 if store == "mongo":
     keep, cache = keep_in_mongo, cache_in_mongo
-    shop = pymongo.MongoClient("store", username="root", password="example-password", uuidRepresentation="standard",
-                               serverSelectionTimeoutMS=300).shop
+    shop = pymongo.MongoClient("store", username="root", password="example-password", serverSelectionTimeoutMS=300,
+                               uuidRepresentation="javaLegacy" if policy == "count" else "standard").shop
     if "latest" not in shop.list_collection_names():
         shop.sessions.create_index("at", expireAfterSeconds=20)
         shop.create_collection("latest", capped=True, size=100000, max=100)

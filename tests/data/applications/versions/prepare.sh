@@ -6,6 +6,7 @@ set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 declare -rA modules=(
 	["sarama"]=github.com/IBM/sarama
+	["sarama-single"]=github.com/IBM/sarama
 	["sarama-batches"]=github.com/IBM/sarama
 )
 

@@ -235,6 +235,8 @@ TEST(a_topic_that_gets_ids_which_arrive_has_no_dead_letters)
 	FATE("10", "found, set aside");
 	is.beside[2] = 1;
 	is.counts[2][1] = 0;
+	FATE("00", "found, set aside");
+	is.side.topic = (char[]){"retry"};
 	FATE("00", "unverified");
 	is.side.dead_letters = 1;
 	FATE("00", "found, set aside");
@@ -301,6 +303,8 @@ TEST(an_uncommitted_id_is_on_its_way_or_behind_a_poison_record)
 	is.actions[1].traits = ACTION_POISONS;
 	is.actions[1].requested_ns = S(30);
 	request->sent_ns = S(10);
+	FATE("101", "unverified, on its way");
+	lookup.horizon_ns = S(30);
 	FATE("101", "unverified, poison");
 	request->sent_ns--;
 	FATE("101", "unverified, on its way");
@@ -542,4 +546,80 @@ TEST(a_replay_of_all_early_ids_is_not_taken_for_the_design)
 	is.counts[15][0] = 2;
 	FATE("2", "found");
 	ck_assert(!lookup.may_be_replayed[0]);
+}
+
+/* `keys` and `ranks`: a digit for each of the first requests. Each is answered before the next is sent. */
+static void put_in_order(size_t stage, const char *keys, const char *ranks)
+{
+	static struct recorded_rank all[REQUESTS][STAGES_MAX];
+
+	if (!lookup.ranks)
+		memset(all, 0, sizeof(all));
+	lookup.ranks = all;
+	is.records.n_seqs = REQUESTS;
+	for (int i = 0; keys[i]; i++) {
+		all[i][stage] = (struct recorded_rank){(uint32_t)(keys[i] - '0'),
+						       (uint32_t)(ranks[i] - '0')};
+		is.requests[i].sent_ns = S(2 * i);
+		is.requests[i].done_ns = S(2 * i + 1);
+	}
+}
+
+static int out_of_order(void)
+{
+	forget_result();
+	for (size_t i = 0; i < STAGES_MAX; i++)
+		is.found[i] = (struct arrival_stage_finding){0};
+	lookup_order(&lookup);
+	return out.is_order_judged ? (int)out.out_of_order : -1;
+}
+
+TEST(order_counts_only_for_one_key_and_after_a_response)
+{
+	path("k", "-");
+	ck_assert_int_eq(out_of_order(), -1);
+	put_in_order(0, "1212", "2143");
+	ck_assert_int_eq(out_of_order(), 0);
+	put_in_order(0, "1111", "2341");
+	ck_assert_int_eq(out_of_order(), 3);
+	ck_assert(is.found[0].overtaken_seq == 0 && is.found[0].overtaking_seq == 3);
+	is.requests[2].done_ns = S(7);
+	ck_assert_int_eq(out_of_order(), 2);
+	is.requests[1].outcome = OUTCOME_UNKNOWN;
+	ck_assert_int_eq(out_of_order(), 1);
+	lookup.is_compacted[0] = true;
+	ck_assert_int_eq(out_of_order(), -1);
+}
+
+TEST(order_is_lost_where_it_begins_and_only_if_kafka_would_have_kept_it)
+{
+	path("kk", "-a");
+	put_in_order(0, "111", "213");
+	put_in_order(1, "111", "213");
+	ck_assert(out_of_order() == 1 && is.found[0].out_of_order == 1);
+	put_in_order(0, "111", "123");
+	ck_assert(out_of_order() == 1 && is.found[1].out_of_order == 1);
+	put_in_order(0, "121", "123");
+	ck_assert_int_eq(out_of_order(), 0);
+	put_in_order(1, "000", "000");
+	is.plan.ask = OPERATION_RECORD;
+	ck_assert_int_eq(out_of_order(), -1);
+}
+
+LOOP_TEST(a_share_of_rejects_is_told_only_if_it_jumps, 2)
+{
+	struct phase_finding phase = {.begun = true, .begin_ns = S(10), .end_ns = S(30)};
+
+	path("kt", "-a");
+	is.f.phases = &phase;
+	is.run.header.plan.n_phases = 1;
+	for (size_t i = 0; i < REQUESTS; i++) {
+		is.requests[i].sent_ns = i < 11 ? S(20) : 0;
+		is.beside[i] = i == 20 || i < (_i ? 11U : 4U);
+		is.counts[i][1] = !is.beside[i];
+	}
+	FATE("10", "found, set aside");
+	lookup_find_letter_shares(&lookup);
+	ck_assert_uint_eq(out.usual_letters.set_aside, 1);
+	ck_assert_uint_eq(out.jumped_letters.set_aside, _i ? 11 : 0);
 }

@@ -184,9 +184,14 @@ LOOP_TEST(an_option_given_twice_is_combined_or_refused_by_every_command, OPTION_
 		struct line l;
 		struct cli cli;
 		const struct text_list *const lists[OPTION_COUNT] = {
-			[OPTION_ARRIVES] = &cli.arrives,  [OPTION_HEADER] = &cli.headers,
-			[OPTION_PROGRAM] = &cli.programs, [OPTION_SETUP] = &cli.setup,
-			[OPTION_SET] = &cli.sets,         [OPTION_VARY] = &cli.varied};
+			[OPTION_ARRIVES] = &cli.arrives,
+			[OPTION_DEAD_LETTERS] = &cli.dead_letters,
+			[OPTION_INVARIANT] = &cli.invariants,
+			[OPTION_HEADER] = &cli.headers,
+			[OPTION_PROGRAM] = &cli.programs,
+			[OPTION_SETUP] = &cli.setup,
+			[OPTION_SET] = &cli.sets,
+			[OPTION_VARY] = &cli.varied};
 		const struct text_list *all = lists[_i];
 		int rc;
 

@@ -17,7 +17,7 @@ static void assert_finds(enum id_form form, const char *text, size_t piece,
 	struct id_search search;
 	size_t len = strlen(text);
 
-	id_search_init(&search, &(struct id_series){form, 0x5f3a9c01, 2}, note_id,
+	id_search_init(&search, &(struct id_series){form, 0x5f3a9c01, 2, 0}, note_id,
 		       &found);
 	for (size_t at = 0; at < len; at += piece)
 		id_search_feed(&search, text + at, len - at < piece ? len - at : piece);
@@ -33,7 +33,8 @@ LOOP_TEST(ids_look_as_documented, ARRAY_LEN(forms))
 	char id[REQUEST_ID_MAX];
 
 	ck_assert_str_eq(
-		request_id_write(id, &(struct id_series){forms[_i], 0x5f3a9c01, 2}, 212),
+		request_id_write(id, &(struct id_series){forms[_i], 0x5f3a9c01, 2, 0},
+				 212),
 		want[_i]);
 }
 
@@ -41,14 +42,15 @@ TEST(the_largest_number_fits_into_a_double)
 {
 	char id[REQUEST_ID_MAX];
 
-	(void)request_id_write(id, &(struct id_series){ID_NUMBER, 599999, 99}, 99999999);
+	(void)request_id_write(id, &(struct id_series){ID_NUMBER, 599999, 99, 0},
+			       99999999);
 	ck_assert_int_lt(strtoll(id, NULL, 10), INT64_C(1) << 53);
 }
 
 TEST(each_placeholder_is_filled_but_no_variable_of_the_shell)
 {
 	char *text = request_id_fill("{id}${id} {uuid} {id}",
-				     &(struct id_series){ID_TEXT, 1, 0}, 7);
+				     &(struct id_series){ID_TEXT, 1, 0, 0}, 7);
 
 	ck_assert_str_eq(text,
 			 "kc00000001w00n00000007${id} {uuid} kc00000001w00n00000007");
@@ -63,17 +65,18 @@ LOOP_TEST(ids_are_found_in_pieces_of_any_size, ARRAY_LEN(forms))
 	enum id_form form = forms[_i];
 
 	strbuf_addf(&text, "%4090s", "");
-	strbuf_addstr(&text,
-		      request_id_write(id, &(struct id_series){form, 0x5f3a9c01, 2}, 1));
-	strbuf_addstr(&text,
-		      request_id_write(id, &(struct id_series){form, 0x5f3a9c01, 2}, 12));
+	strbuf_addstr(&text, request_id_write(
+				     id, &(struct id_series){form, 0x5f3a9c01, 2, 0}, 1));
+	strbuf_addstr(
+		&text,
+		request_id_write(id, &(struct id_series){form, 0x5f3a9c01, 2, 0}, 12));
 	strbuf_addf(&text, " %.12s,", id);
 	strbuf_addstr(&text, id);
 	/* of another workload, and of another run */
-	strbuf_addstr(&text,
-		      request_id_write(id, &(struct id_series){form, 0x5f3a9c01, 3}, 5));
-	strbuf_addstr(&text,
-		      request_id_write(id, &(struct id_series){form, 0x5f3a9c02, 2}, 6));
+	strbuf_addstr(&text, request_id_write(
+				     id, &(struct id_series){form, 0x5f3a9c01, 3, 0}, 5));
+	strbuf_addstr(&text, request_id_write(
+				     id, &(struct id_series){form, 0x5f3a9c02, 2, 0}, 6));
 	for (size_t piece = 1; piece < 50; piece++)
 		assert_finds(form, text.buf, piece, "1 12 12 ");
 	assert_finds(form, text.buf, text.len, "1 12 12 ");
@@ -94,10 +97,23 @@ TEST(an_id_that_is_cut_off_is_none)
 	struct id_search search;
 
 	assert_finds(ID_TEXT, "kc5f3a9c01w02n0000021,2", 100, "");
-	id_search_init(&search, &(struct id_series){ID_TEXT, 0x5f3a9c01, 2}, note_id,
+	id_search_init(&search, &(struct id_series){ID_TEXT, 0x5f3a9c01, 2, 0}, note_id,
 		       &found);
 	id_search_feed(&search, "kc5f3a9c01w02n0000", 18);
 	id_search_break(&search);
 	id_search_feed(&search, "0212", 4);
 	ck_assert_uint_eq(found.len, 0);
+}
+
+TEST(keys_recur_in_turn_but_only_if_the_workload_has_some)
+{
+	struct id_series series = {ID_NUMBER, 1, 0, 5};
+	char *text = request_id_fill("{\"a\":{key}} ${key} {{key}}", &series, 7);
+
+	ck_assert_str_eq(text, "{\"a\":3} ${key} {{key}}");
+	free(text);
+	series.keys = 0;
+	text = request_id_fill("{key}", &series, 7);
+	ck_assert_str_eq(text, "{key}");
+	free(text);
 }
