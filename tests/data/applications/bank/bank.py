@@ -5,6 +5,7 @@ import sys
 import threading
 import time
 import zlib
+from collections import deque
 from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
@@ -81,8 +82,8 @@ def reader(group):
     return consumer
 
 
-def records_of(consumer):
-    return [record for record in consumer.consume(100, 0.1) if not record.error()]
+def records_of(consumer, seconds=0.1):
+    return [record for record in consumer.consume(100, seconds) if not record.error()]
 
 
 def payments_in(records):
@@ -130,24 +131,26 @@ def projection():
 
 
 def file_away(table, payment):
-    time.sleep(random.choice([0.01, 0.02, 0.05]))
+    time.sleep(random.choice([0.01, 0.05, 0.4]))
     sql(f"insert into {table} values (:id) on conflict do nothing", id=payment["id"])
 
 
 def pool(variant):
-    """Eight workers. With `each`, each one commits its own record. With `batch`, the reader commits when all have finished."""
+    """Eight workers. With `each`, a record is committed when its worker has finished. With `batch`, the reader commits when all have finished."""
     workers = ThreadPoolExecutor(8)
     if variant == "batch":
         serve("statements", lambda payments: list(workers.map(lambda p: file_away("statements", p), payments)))
-    consumer = reader("receipts")
+    consumer, finished = reader("receipts"), deque()
 
     def work(record):
         for payment in payments_in([record]):
             file_away("receipts", payment)
-        consumer.commit(record)
+        finished.append(record)
     while True:
-        for one in records_of(consumer):
+        for one in records_of(consumer, 0.005):
             workers.submit(work, one)
+        while finished:
+            consumer.commit(finished.popleft())
 
 
 {"api": api, "relay": relay, "billing": billing, "projection": projection, "pool": pool}[sys.argv[1]](*sys.argv[2:])
