@@ -189,9 +189,37 @@ static bool fix_offset_replicas(const struct fix_case *c)
 			     remedy_of(MSG_REMEDY_OFFSETS_REPLICAS, c->client->group));
 }
 
+/* That of the client; for requests to an application, the one that was offline for most of the outage. */
+static const char *fix_leaderless_topic(const struct fix_case *c)
+{
+	const char *topic = c->client->topic;
+	int64_t longest_ns = 0;
+
+	for (size_t i = 0; operation_is_of_application(c->w->operation) &&
+			   i < c->f->partition_outages.len;
+	     i++) {
+		const struct partition_outage *o = &c->f->partition_outages.at[i];
+		int64_t ns = span_ns(span_within((struct span){o->from_ns, o->to_ns},
+						 outage_sure(&c->w->outage)));
+
+		if (o->state == PARTITION_OFFLINE && ns > longest_ns &&
+		    !str_starts(o->topic, "__")) {
+			topic = o->topic;
+			longest_ns = ns;
+		}
+	}
+	return topic;
+}
+
+/* An unclean election needs another replica. */
 static bool fix_no_leader(const struct fix_case *c)
 {
-	advise_on_no_leader(c->search, c->client->topic);
+	const char *topic = fix_leaderless_topic(c);
+
+	if (topic && topic_replicas_at(c->f, topic, c->w->outage.from_ns) == 1)
+		advise_replicas(c->search, ADVICE_REPLICAS_TO_SERVE, topic);
+	else
+		advise_on_no_leader(c->search, topic);
 	return true;
 }
 
