@@ -64,6 +64,7 @@ static const struct {
 	 "protocol protocols protocol.map mechanism mechanisms algorithm cipher.suites ssl.client.auth "
 	 "sasl.username service.name project.name profiles type codec policy strategy assignor assignors "
 	 "partitioner serializer deserializer class classes class.name providers offset.reset dns.lookup "
+	 "topic.prefix topics.regex include.list exclude.list slot.name server.name connector.name "
 	 "address.family level loglevel debug mode version image dir dirs location filename device tz lang"},
 	{is_list_of_levels, "loggers"},
 	{is_list_of_options, "opts o"},
@@ -130,7 +131,10 @@ static bool is_harmless_under_any_name(const char *value)
 bool value_is_harmless(const char *name, const char *value)
 {
 	char *plain = name_normalized(name);
-	bool is_harmless = is_harmless_under_any_name(value);
+	/* That of a connector is in the names of its group and clients. */
+	bool is_harmless = is_harmless_under_any_name(value) ||
+			   (strcmp(name, "name") == 0 &&
+			    has_only_alnum_and(value, "._-"));
 	/* In JAAS, user_NAME is the password of a user, who may have any name. */
 	bool is_user = str_starts(plain, "user.");
 

@@ -267,3 +267,20 @@ char *secret_mask_columns(const char *text)
 {
 	return mask_text(text, MASK_COLUMNS);
 }
+
+bool secret_masked_fits(const char *masked, const char *plain)
+{
+	const char *first = strstr(masked, SECRET_MASK), *rest = first;
+	size_t head, tail;
+
+	if (!first)
+		return strcmp(masked, plain) == 0;
+	for (const char *at = first; at; at = strstr(rest, SECRET_MASK))
+		rest = at + strlen(SECRET_MASK);
+	head = (size_t)(first - masked);
+	tail = strlen(rest);
+	return strcmp(masked, plain) == 0 ||
+	       (head + tail > 0 && strlen(plain) > head + tail &&
+		strncmp(masked, plain, head) == 0 &&
+		strcmp(plain + strlen(plain) - tail, rest) == 0);
+}

@@ -47,6 +47,8 @@ char *secret_as_written(const char *text);
 
 /* A secret that may as well be an ordinary word or number is masked only where it stands as a value: k=v, "v", :v@ */
 char *secret_mask(const char *text);
+/* May `masked` be what masking has made of `plain`? Names are compared so, of which only one was masked. */
+bool secret_masked_fits(const char *masked, const char *plain);
 /* For the output of commands, which is not analysed: masks those secrets wherever they are a whole word. */
 char *secret_mask_output(const char *text);
 /* As secret_mask(), with a '*' for each character, so that columns stay where they are. */

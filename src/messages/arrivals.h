@@ -44,6 +44,8 @@
 	  "повтор меняет данные: {0}") \
 	X(ARRIVAL_LETTERS_JUMP, "set aside: {0} of {1} before the first fault, but {2} of {3} in '{4}'", \
 	  "отложено: {0} из {1} до первого отказа, но {2} из {3} в фазе «{4}»") \
+	X(ARRIVAL_OTHER_KAFKA, "ids are missing in {0}, but may wait in the project's other Kafka, which kchaos does not read", \
+	  "не хватает идентификаторов ({0}), но они могут ждать в другой Kafka проекта, которую kchaos не читает") \
 	X(EXPECT_DUAL_WRITES, "{0} failed requests written to only some places", \
 	  "неудавшихся запросов, записанных не везде: {0}") \
 	X(DUAL_WRITES_SEEN, "{0} failed {0:request was|requests were} written to only some places", \

@@ -3,6 +3,7 @@
 #include "analyse/application/acceptance.h"
 #include "analyse/findings/phase_name.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "model/plan/program.h"
 #include "model/run/client_habits.h"
 #include "model/run/watched.h"
@@ -116,7 +117,7 @@ bool captured_is_member(const struct captured_client *seen, const char *group)
 	bool is_member = false;
 
 	for (size_t i = 0; i < seen->n_groups; i++)
-		is_member |= strcmp(seen->groups[i].name, shown) == 0;
+		is_member |= secret_masked_fits(seen->groups[i].name, shown);
 	free(shown);
 	return is_member;
 }
@@ -329,6 +330,7 @@ void find_application(struct findings *f, const struct records *records)
 	find_deployment_warnings(f, a);
 	find_frameworks(f, a);
 	find_buffered_requests(f, records, a);
+	find_problem_logs(f, a);
 	find_checklist(f, a);
 	for (size_t i = 0; i < a->n_clients; i++)
 		if (a->clients[i].seen)

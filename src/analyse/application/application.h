@@ -60,6 +60,8 @@ struct client_problem {
 	/* one of them */
 	struct record_ref example;
 	struct message text;
+	/* The error that its process has newly logged at that time; or none. */
+	struct message log_line;
 	/* On a path with branches: the stage that has the damage; else none. */
 	struct message place;
 };
@@ -213,6 +215,7 @@ void find_replay_problems(const struct findings *f, struct application *a);
 /* The last note with this fact about its service or program; NULL: there is none. */
 const struct fact *client_note(const struct findings *f,
 			       const struct application_client *c, enum fact_id id);
+void find_problem_logs(const struct findings *f, struct application *a);
 void find_checklist(const struct findings *f, struct application *a);
 /* Would the run have shown it in each client of that service? */
 bool accepted_bug_was_tried(const struct findings *f, const struct accepted_finding *x);

@@ -234,6 +234,16 @@ static bool stage_is_busy(const struct missing_id_case *x)
 	return ev && ev->foreign > 0 && id_is_among_last(x);
 }
 
+/* The project has a second Kafka, which kchaos does not read. A mirror may have left the id there. */
+static bool id_may_wait_in_other_kafka(const struct missing_id_case *x)
+{
+	const struct id_lookup *t = x->t;
+
+	return replacement_has(&t->f->run->header.replacement, REPLACED_OTHER_KAFKA,
+			       NULL) &&
+	       (t->plan->ask != OPERATION_RECORD || stage_may_need_reader(x));
+}
+
 static const struct missing_id_rule missing_id_rules[] = {
 	{RULE(id_is_dead_letter, "design-dead-letters"), FATE_SET_ASIDE},
 	{RULE(id_is_dead_letter_of_some_reader, "stores-second-group, edited"),
@@ -261,6 +271,8 @@ static const struct missing_id_rule missing_id_rules[] = {
 	 CODE_STAGE_UNREAD, MSG_ARRIVAL_COMPACTED},
 	{RULE(stage_is_busy, "documents-mongo-correct, edited"), FATE_EXCUSED,
 	 CODE_NOT_DRAINED, MSG_ARRIVAL_BUSY},
+	{RULE(id_may_wait_in_other_kafka, "documents-mongo-correct, edited"),
+	 FATE_EXCUSED, CODE_STAGE_UNREAD, MSG_ARRIVAL_OTHER_KAFKA},
 	{OTHERWISE, FATE_LOST},
 };
 const struct judge_rule_table missing_id_rule_table = RULE_TABLE(missing_id_rules);

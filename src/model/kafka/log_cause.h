@@ -22,6 +22,10 @@ const char *log_last_message(const char *log);
  * and is harmless on a terminal. NULL: the log has no error. Caller frees. */
 char *log_last_error(const char *log, size_t max_chars);
 
+/* The same for the first or last error in `log` whose words, apart from numbers, are in no earlier one, nor in one of `before`. */
+char *log_new_error(const char *before, const char *log, bool wants_last,
+		    size_t max_chars);
+
 /* One of its last messages that says that Kafka, a topic or another server was not there; NULL: none does. */
 const char *log_missing_server(const char *log);
 

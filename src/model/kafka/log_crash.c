@@ -7,6 +7,8 @@
 #include "base/utf8.h"
 #include "model/kafka/log_format.h"
 
+#include <ctype.h>
+
 /* Without colours and empty lines. */
 static struct text_list crash_lines(const char *log)
 {
@@ -231,5 +233,99 @@ char *log_last_error(const char *log, size_t max_chars)
 	if (i < l.len && !quote)
 		quote = crash_quote_text(&l, i, max_chars);
 	text_list_release(&l);
+	return quote;
+}
+
+/* ---- an error in a process that lives on ---- */
+
+/* A logger prints the exception below its own line. */
+static bool crash_line_continues(const struct text_list *l, size_t i)
+{
+	return i > 0 && i < l->len && log_line_level(l->items[i]) == LINE_HAS_NO_LEVEL &&
+	       log_line_is_exception(l->items[i]) &&
+	       log_line_level(l->items[i - 1]) != LINE_HAS_NO_LEVEL;
+}
+
+/* Its first words that have no digit. Caller frees. */
+static char *crash_error_kind(const char *line)
+{
+	enum { KIND_WORDS = 12 };
+	struct strbuf kind = STRBUF_INIT;
+
+	for (size_t words = 0; *line && words < KIND_WORDS;) {
+		size_t n = 0;
+
+		while (isalnum((unsigned char)line[n]) || (unsigned char)line[n] > 0x7f)
+			n++;
+		if (n && strcspn(line, "0123456789") >= n) {
+			strbuf_addf(&kind, "%.*s ", (int)n, line);
+			words++;
+		}
+		line += n ? n : 1;
+	}
+	return strbuf_detach(&kind);
+}
+
+/* Adds the kinds of its errors to `seen`. Returns the first or last line of a new kind; l->len: none. */
+static size_t crash_find_new_error(const struct text_list *l, struct text_list *seen,
+				   bool wants_last)
+{
+	enum { KINDS_MAX = 500 };
+	size_t found = l->len;
+
+	for (size_t i = 0; i < l->len && seen->len < KINDS_MAX; i++) {
+		size_t known = seen->len;
+		char *kind;
+
+		if (crash_line_is_trailer(l->items[i]) || crash_line_continues(l, i) ||
+		    !crash_line_is_error(l, i))
+			continue;
+		kind = crash_error_kind(l->items[i]);
+		text_list_add_once(seen, kind);
+		if (seen->len > known && (wants_last || found == l->len))
+			found = i;
+		free(kind);
+	}
+	return found;
+}
+
+/* Time and thread would take the room of the message. */
+static char *crash_quote_logged(const struct text_list *l, size_t i, size_t max_chars)
+{
+	const char *level = strstr(l->items[i], "ERROR "), *text;
+	const char *root = crash_root(l, i + crash_line_continues(l, i + 1));
+	struct strbuf out = STRBUF_INIT;
+
+	if (!level)
+		return crash_quote_text(l, i, max_chars);
+	if (strstr(level, " --- [") && strstr(level, " : ")) /* Spring Boot */
+		text = strstr(level, " : ") + strlen(" : ");
+	else
+		text = level + strlen("ERROR ");
+	utf8_add_escaped(&out, crash_unindented(text),
+			 root == l->items[i] ? max_chars : max_chars * 3 / 5);
+	if (root != l->items[i]) {
+		strbuf_addstr(&out, "; caused by: ");
+		utf8_add_escaped(&out, root, max_chars * 2 / 5);
+	}
+	return strbuf_detach(&out);
+}
+
+char *log_new_error(const char *before, const char *log, bool wants_last,
+		    size_t max_chars)
+{
+	struct text_list old = crash_lines(before), l = crash_lines(log), seen = {0};
+	char *quote = NULL;
+	size_t i;
+
+	(void)crash_find_new_error(&old, &seen, false);
+	i = crash_find_new_error(&l, &seen, wants_last);
+	if (i < l.len)
+		quote = crash_quote_fields(l.items[i], max_chars);
+	if (i < l.len && !quote)
+		quote = crash_quote_logged(&l, i, max_chars);
+	text_list_release(&old);
+	text_list_release(&l);
+	text_list_release(&seen);
 	return quote;
 }

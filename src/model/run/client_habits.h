@@ -20,6 +20,13 @@ static inline bool client_id_is_streams(const char *id)
 	return id && strstr(id, "-StreamThread-");
 }
 
+static inline bool client_id_is_connect_task(const char *id)
+{
+	return id && (str_starts(id, "connector-consumer-") ||
+		      str_starts(id, "connector-producer-") ||
+		      str_starts(id, "connector-dlq-producer-"));
+}
+
 /* It reads a changelog to its end, and stops. */
 static inline bool client_id_restores(const char *id)
 {

@@ -27,6 +27,8 @@ static const struct json_row client_problem_rows[] = {
 	{"example", VALUE_BY(struct advised_problem, problem.example, "s?", example_json),
 	 "one of them, for `kchaos history`"},
 	{"text", VALUE_AT(struct advised_problem, problem.text.en), NULL},
+	{"log", VALUE_OR_NULL(struct advised_problem, problem.log_line.en),
+	 "its new error of that time"},
 	{"change", VALUE_OR_NULL(struct advised_problem, change.en),
 	 "what to change, in the words of its library"},
 	JSON_ROW_END,

@@ -148,6 +148,8 @@ static void story_add_problem(struct sentences *all, const struct findings *f,
 			      p->is_risk ? MESSAGE(FOUND_WARNING, m) : m);
 	all->at[all->len - 1].when = problem_time(f, c, p);
 	story_add_example(all, f, p->example, NULL);
+	if (p->log_line.en)
+		sentences_add(all, SENTENCE_DETAIL, MESSAGE(FOUND_LOG, p->log_line));
 	story_add_fix(all, library_advice(c, p));
 }
 

@@ -341,6 +341,12 @@ def topic_was_recreated(run):
 
 
 @edit(prevents=LOST)
+def id_may_wait_in_other_kafka(run):
+    lose(run, 0, stages=(0, 1))
+    run.change_header(run.header, replacement={"nodes": 0, "changes": [{"kind": "other_kafka", "subject": "source"}]})
+
+
+@edit(prevents=LOST)
 def topic_was_compacted(run):
     run.change_reading(0, offsets=len(run.ids(0)), read=len(run.ids(0)) - 1)
     lose(run, stages=(0,))

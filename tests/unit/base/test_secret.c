@@ -58,3 +58,14 @@ TEST(columns_are_kept)
 	secret_add("h\u00fcnter2", "${PW}");
 	assert_text(secret_mask_columns("a h\u00fcnter2 b"), "a ******* b");
 }
+
+TEST(a_name_is_joined_with_its_masked_form)
+{
+	ck_assert(secret_masked_fits("connect-***", "connect-to-store"));
+	ck_assert(secret_masked_fits("***.public.***-x", "shop.public.orders-x"));
+	ck_assert(!secret_masked_fits("connect-***", "billing"));
+	ck_assert(!secret_masked_fits("***", "billing"));
+	secret_add_parts("name=to-store\ntopic.prefix=shop-main\nuser.name=hunter-two");
+	assert_text(secret_mask("connect-to-store shop-main.orders hunter-two"),
+		    "connect-to-store shop-main.orders ***");
+}

@@ -77,7 +77,41 @@ LOOP_TEST(a_log_may_be_cut_anywhere, ARRAY_LEN(crashes))
 
 		ck_assert(!quote || strlen(quote) <= 60);
 		free(log_last_error(crashes[_i].log + n, 40));
+		free(log_new_error(start, crashes[_i].log + n, n % 2, 40));
 		free(quote);
 		free(start);
 	}
+}
+
+#define COMMIT_FAILS(n)                                 \
+	"[05:54:0" n "] ERROR Task{id=" n "} Commit " n \
+	" failed\norg.apache.kafka.RetriableException: again\n"
+#define TASK_DIES                                                                                                             \
+	"[05:55:02] ERROR Task{id=0} is being killed\norg.example.SinkException: cannot write\n\tat Sink.put(Sink.java:26)\n" \
+	"Caused by: java.net.ConnectException: refused\n"
+
+static const struct {
+	const char *before, *log;
+	bool wants_last;
+	const char *quote;
+} new_errors[] = {
+	{COMMIT_FAILS("1"), COMMIT_FAILS("2") TASK_DIES COMMIT_FAILS("3"), false,
+	 "Task{id=0} is being killed; caused by: java.net.ConnectException: refused"},
+	{"", COMMIT_FAILS("2") TASK_DIES COMMIT_FAILS("3"), true,
+	 "Task{id=0} is being killed; caused by: java.net.ConnectException: refused"},
+	{"", COMMIT_FAILS("2") TASK_DIES, false,
+	 "Task{id=2} Commit 2 failed; caused by: org.apache.kafka.RetriableException: again"},
+	{COMMIT_FAILS("1"), COMMIT_FAILS("2") "[05:55:03] INFO no error\n", true, NULL},
+	{"",
+	 "Exception in thread reader:\nTraceback (most recent call last):\n  File \"a.py\"\nKeyError: 'id'\n",
+	 true, "KeyError: 'id'"},
+};
+
+LOOP_TEST(a_living_process_is_quoted_with_an_error_that_is_new, ARRAY_LEN(new_errors))
+{
+	char *quote = log_new_error(new_errors[_i].before, new_errors[_i].log,
+				    new_errors[_i].wants_last, 300);
+
+	ck_assert_pstr_eq(quote, new_errors[_i].quote);
+	free(quote);
 }
