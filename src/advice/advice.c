@@ -230,7 +230,9 @@ static void advise_on_version(struct advice_search *s)
 {
 	int version = advice_older_kafka(s->f);
 
-	if (version && run_has_started_nodes(&s->f->run->header))
+	/* The last release but one is hardly ever the reason. */
+	if (version && version + 1 < image_kafka_version(NEWEST_KAFKA_IMAGE) &&
+	    run_has_started_nodes(&s->f->run->header))
 		advise_hint(
 			s, MESSAGE(HINT_OLD_KAFKA,
 				   message_textf("%d.%d", version / 100, version % 100)));
