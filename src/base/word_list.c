@@ -15,6 +15,13 @@ bool word_list_has(const char *list, const char *word)
 	return false;
 }
 
+/* A capital after a small letter begins the next word. */
+static bool name_word_goes_on(const char *p)
+{
+	return isalnum((unsigned char)*p) &&
+	       !(isupper((unsigned char)*p) && islower((unsigned char)p[-1]));
+}
+
 /* Returns the rest of the name. NULL: it has no word. */
 static const char *name_next_word(const char *p, char word[NAME_WORD_SIZE])
 {
@@ -26,8 +33,7 @@ static const char *name_next_word(const char *p, char word[NAME_WORD_SIZE])
 		return NULL;
 	do
 		word[n++] = (char)tolower((unsigned char)*p++);
-	while (n + 1 < NAME_WORD_SIZE && isalnum((unsigned char)*p) &&
-	       !(isupper((unsigned char)*p) && islower((unsigned char)p[-1])));
+	while (n + 1 < NAME_WORD_SIZE && name_word_goes_on(p));
 	while (n > 1 && isdigit((unsigned char)word[n - 1]))
 		n--;
 	word[n] = '\0';

@@ -6,7 +6,7 @@
 /* Exit codes of the shell. */
 enum { NOT_EXECUTABLE = 126, NOT_FOUND = 127 };
 /* Of a long command, the beginning is shown. */
-enum { COMMAND_SHOWN = 60 };
+enum { COMMAND_SHOWN = 60, COMMAND_HEADED = 16 };
 
 /* The last result before `later`, which may be NULL. */
 static const struct event *check_find(const struct evaluation *j,
@@ -21,12 +21,13 @@ static const struct event *check_find(const struct evaluation *j,
 	return NULL;
 }
 
-static struct message check_name(const char *command)
+static struct message check_name(const struct evaluation *j, size_t most)
 {
+	const char *command = params_text(&j->x->params, "run", "");
 	size_t len = strcspn(command, "\n");
 
-	if (len > COMMAND_SHOWN)
-		len = COMMAND_SHOWN;
+	if (len > most)
+		len = most;
 	while (len > 0 &&
 	       ((unsigned char)command[len] & 0xc0) == 0x80) /* within a character */
 		len--;
@@ -75,7 +76,7 @@ static void check_add_result(struct evaluation *j, const struct event *ev)
 
 static void evaluate_command(struct evaluation *j, struct message *expected)
 {
-	struct message name = check_name(params_text(&j->x->params, "run", ""));
+	struct message name = check_name(j, COMMAND_SHOWN);
 
 	*expected = MESSAGE(EXPECT_COMMAND, name);
 	check_add_result(j, check_find(j, NULL));
@@ -104,21 +105,17 @@ static struct message invariant_phases_within(const struct findings *f, struct s
 				 message_phase_name(&phases[last]));
 }
 
-static bool check_has_broken(const struct event *ev)
-{
-	return ev && !ev->name && ev->exit_code > 0;
-}
-
 static void evaluate_invariant(struct evaluation *j, struct message *expected)
 {
-	struct message name = check_name(params_text(&j->x->params, "run", "")), phases;
+	struct message name = check_name(j, COMMAND_SHOWN), phases;
 	const struct event *last = check_find(j, NULL), *held = last;
+	int64_t broke_ns = last && !last->name && last->exit_code > 0 ? last->at_ns
+								      : INT64_MAX;
 
 	while (held && held->exit_code != 0)
 		held = check_find(j, held);
-	phases = invariant_phases_within(
-		j->f, (struct span){held ? held->at_ns : 0,
-				    check_has_broken(last) ? last->at_ns : INT64_MAX});
+	phases = invariant_phases_within(j->f,
+					 (struct span){held ? held->at_ns : 0, broke_ns});
 	*expected = MESSAGE(EXPECT_INVARIANT, name);
 	if (last && last == held && phases.en) {
 		evaluation_add_caveat(j,
@@ -127,9 +124,9 @@ static void evaluate_invariant(struct evaluation *j, struct message *expected)
 		return;
 	}
 	check_add_result(j, last);
-	if (check_has_broken(last) && phases.en)
+	if (broke_ns != INT64_MAX && phases.en)
 		j->observed = MESSAGE(INVARIANT_BROKE, phases);
-	j->brief = MESSAGE(FAILED_INVARIANT, name, j->observed);
+	j->brief = MESSAGE(FAILED_INVARIANT, check_name(j, COMMAND_HEADED), j->observed);
 }
 
 static const struct field command_fields[] = {

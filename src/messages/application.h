@@ -43,8 +43,8 @@
 	  "нарушение порядка") \
 	X(BUG_NOT_IDEMPOTENT, "changes at a replay", \
 	  "изменения при повторе") \
-	X(TRY_KEYS, "needs the placeholder key, in braces, where the request gives the record's key", \
-	  "нужна подстановка key в фигурных скобках там, где запрос задаёт ключ записи") \
+	X(TRY_KEYS, "needs `{key}` where the request gives the record's key", \
+	  "нужна подстановка `{key}` там, где запрос задаёт ключ записи") \
 	X(TRY_SAME_KEY, "no two requests in a row had the same key in a topic", \
 	  "в топиках нет двух запросов подряд с одним ключом") \
 	X(TRY_OWN_TOPIC, "order is judged only in topics that the application writes", \
@@ -78,7 +78,7 @@
 	X(APP_UNSEEN_SLOW, "rolling restarts, new addresses and long outages (--slow-faults)", \
 	  "поочерёдный перезапуск, смена адреса и долгий простой (--slow-faults)") \
 	X(APP_CHANGE_TASK, "Connect does not start a failed task again: raise the connector's own setting for retries, such as max.retries, and restart failed tasks with POST /connectors/NAME/restart?includeTasks=true&onlyFailed=true", \
-	  "Connect не перезапускает упавшую задачу: увеличьте число повторов в настройках коннектора, например max.retries, и перезапускайте задачи запросом POST /connectors/NAME/restart?includeTasks=true&onlyFailed=true") \
+	  "Kafka Connect не перезапускает упавшую задачу: увеличьте число повторов в настройках коннектора, например max.retries, и перезапускайте задачи запросом POST /connectors/NAME/restart?includeTasks=true&onlyFailed=true") \
 	X(APP_CHANGE_OUTBOX, "use an outbox: store the event in the same database transaction, and let a relay send it until Kafka has acknowledged it", \
 	  "сохраняйте событие в той же транзакции базы данных (таблица исходящих) и отправляйте его отдельно, пока Kafka не подтвердит запись") \
 	X(APP_CHANGE_PASS_ERROR, "do not swallow the error of that write: fail the request, or repeat the write", \

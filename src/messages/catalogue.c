@@ -95,6 +95,10 @@ void phrase_fill(struct strbuf *out, const char *template, enum lang lang,
 		p += plain;
 		if (!*p)
 			return;
+		if (p[1] < '0' || p[1] > '9') {
+			strbuf_addch(out, *p++);
+			continue;
+		}
 		value = values[p[1] - '0'];
 		if (p[2] == ':')
 			phrase_add_form(out, p, lang, value);

@@ -39,6 +39,7 @@
 	X(HISTORY_FOUND_PART, "{0} of its {1} records found with read_committed, such as {2}", "с read_committed найдено её записей: {0} из {1}, например {2}") \
 	X(HISTORY_COPY_FOUND, "its copy {0} was found", "её копия {0} найдена") \
 	X(HISTORY_COPY_MISSING, "its copy {0} is not among the verified records", "её копии {0} нет среди проверенных записей") \
+	X(HISTORY_OVERTAKEN, "{0}, behind the later request {1} with its key", "{0}, позади более позднего запроса {1} с тем же ключом") \
 	X(HISTORY_BESIDE, "{0}, beside the path", "{0} (вне пути)") \
 	X(HISTORY_MISSING, "missing in {0}", "нет: {0}") \
 	X(HISTORY_TOO_FEW, "only {1} of its {2} copies found in {0}", "{0}: найдено копий: {1} из {2}") \

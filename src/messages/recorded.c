@@ -81,6 +81,7 @@ static const struct recorded_row {
 	/* Why an action failed. */
 	{"no effect: node * (*) would be cut off from *, but none of these has an address and such a port now*",
 	 "узел {0} ({1}) не отрезан, потому что у другой стороны сейчас нет адреса с таким портом{3}"},
+	{"no effect: * is so already*", "не действует: узлы уже в таком состоянии"},
 	/* Why there is no chart. */
 	{"there is no gnuplot to draw with: install gnuplot-nox and fonts-dejavu-core",
 	 "нет программы gnuplot, которая его рисует (установите gnuplot-nox и fonts-dejavu-core)"},

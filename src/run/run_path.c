@@ -4,6 +4,7 @@
 #include "arrival/path_survey.h"
 #include "arrival/stage_roles.h"
 #include "base/log.h"
+#include "base/secret.h"
 #include "model/plan/path.h"
 #include "model/plan/program.h"
 
@@ -166,6 +167,9 @@ static int path_search_run(struct running_scenario *r, size_t workload, int phas
 	if (rc == 0 && s.plan->finds_path && plan_finds_paths_after(r->plan, phase))
 		rc = path_search_find(&s, r, e);
 	path_survey_release(&s.survey);
+	for (size_t i = 0; i < s.plan->n_arrives; i++)
+		if (s.plan->arrives[i].kind == STAGE_TABLE)
+			secret_exempt(s.plan->arrives[i].target);
 	text = path_text(s.plan);
 	if (rc == 0 && *text && s.entry && s.plan->finds_path &&
 	    !str_is(s.plan->arrives[0].by, s.entry->name))

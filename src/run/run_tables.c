@@ -3,6 +3,7 @@
 
 #include "arrival/table_writes.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "model/plan/path.h"
 
 struct writes_listing {
@@ -65,6 +66,7 @@ static void writes_note_changes(struct running_scenario *r, const char *service,
 		const char *database = strsep(&rest, "\t"), *table = strsep(&rest, "\t");
 
 		(void)strsep(&rest, "\t");
+		secret_exempt(table ? table : "");
 		if (rest && *rest)
 			running_note(
 				r, FACT(TABLE_TRANSIENT, table, database, service, rest));

@@ -165,6 +165,7 @@ static void row_add_cell(struct strbuf *out, const struct row_cell *c)
 {
 	char *value = xstrndup(c->value, c->len), *masked = secret_mask_output(value);
 
+	secret_exempt(c->name);
 	strbuf_addstr(out, out->len ? ", " : "");
 	utf8_add_escaped(out, c->name, ROW_SHOWN_CHARS);
 	strbuf_addch(out, '=');

@@ -1,6 +1,7 @@
 #include "stores/snapshot.h"
 
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/str.h"
 #include "model/plan/path.h"
 #include "stores/row.h"
@@ -141,6 +142,7 @@ static void snapshot_compare_table(const char *name, const struct snapshot_table
 
 		c->database = xstrndup(name, strcspn(name, "\t"));
 		c->table = xstrdup(snapshot_table_name(name));
+		secret_exempt(c->table);
 		c->rows = gone.len > come.len ? gone.len : come.len;
 		c->is_bookkeeping = table_only_keeps_trail(c->table) ||
 				    (!gone.len && snapshot_rows_tell_of_repeats(&come));

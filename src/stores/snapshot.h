@@ -2,7 +2,8 @@
  * snapshot.h - all rows of a store at one moment, and how its tables differ between two such moments.
  *
  * Times and columns for bookkeeping, such as updated_at, version and attempts, make no difference. Rules: docs/reference/state.md.
- * Pure. Owner: snapshot_release(), table_changes_release(); zeroed is empty. Threads: one at a time. Fails: never.
+ * The names of changed tables and columns are exempted from masking.
+ * Owner: snapshot_release(), table_changes_release(); zeroed is empty. Threads: one at a time. Fails: never.
  */
 #ifndef STORES_SNAPSHOT_H
 #define STORES_SNAPSHOT_H

@@ -22,7 +22,7 @@ struct topic_users {
 	bool are_acks_seen;
 	/* USED_ACKS_... of all of them */
 	unsigned acks;
-	uint64_t lost, duplicated, abandoned;
+	uint64_t lost, duplicated, abandoned, rewritten;
 };
 
 static void topic_users_add(struct topic_users *u, struct application_client *c,
@@ -33,6 +33,7 @@ static void topic_users_add(struct topic_users *u, struct application_client *c,
 	if (!u->first)
 		u->first = c;
 	u->acks |= s->acks;
+	u->rewritten += s->rewritten;
 	u->has_one_origin &= clients_share_origin(u->first->seen, s);
 	u->are_acks_seen &= !s->is_partly_seen && !s->records.unverified &&
 			    !(s->acks & USED_ACKS_0);
@@ -192,6 +193,26 @@ static uint64_t stage_requests_of(const struct arrival_stage_finding *s, uint64_
 	return (records * s->lost + s->lost_copies - 1) / s->lost_copies;
 }
 
+/* The capture counts retries. Records that a new process has written again are duplicates only by their ids. */
+static void hop_judge_copies(const struct hop *h)
+{
+	const struct arrival_stage_finding *stage = &h->ids->stages[h->to];
+	const struct topic_users *u = &h->writers;
+	uint64_t rest = stage->duplicated > u->duplicated
+				? stage->duplicated - u->duplicated
+				: 0;
+	uint64_t again = rest < u->rewritten ? rest : u->rewritten;
+	struct client_problem *p;
+
+	if (u->duplicated && (!again || u->first->seen->is_idempotent))
+		return;
+	p = u->duplicated ? client_add_problem(u->first, PROBLEM_RESENT, again,
+					       MESSAGE(APP_RESENT, again))
+			  : client_add_duplicates(u->first, stage->duplicated);
+	p->is_risk = h->ids->tally.duplicated == h->ids->redelivered;
+	p->example = stage_duplicated_example(stage);
+}
+
 /* Returns the lost ids that are theirs. Behind a reader, these are the ones that were refused. */
 static uint64_t hop_judge_writers(const struct hop *h)
 {
@@ -207,14 +228,9 @@ static uint64_t hop_judge_writers(const struct hop *h)
 						ACKS_MISSED_LEAST
 				      : 0;
 
-	if (h->source == FROM_REQUEST && stage_surplus(h->ids, h->to) && !u->duplicated &&
-	    u->has_one_origin) {
-		struct client_problem *p = client_add_duplicates(u->first,
-								 stage->duplicated);
-
-		p->is_risk = h->ids->tally.duplicated == h->ids->redelivered;
-		p->example = stage_duplicated_example(stage);
-	}
+	if (h->source == FROM_REQUEST && stage_surplus(h->ids, h->to) &&
+	    u->has_one_origin)
+		hop_judge_copies(h);
 	/* Without acknowledgements, a client goes on writing to a broker that is gone, where nothing is captured. */
 	if (u->acks == USED_ACKS_0 && u->has_one_origin && lost > in_vain) {
 		u->first->lost_unseen += lost - in_vain;

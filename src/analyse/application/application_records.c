@@ -95,10 +95,8 @@ static void client_judge_duplicates(const struct findings *f,
 {
 	const struct captured_client *s = c->seen;
 
-	for (size_t i = 0; i < c->n_problems; i++)
-		if (c->problems[i].kind == PROBLEM_RETRIES ||
-		    c->problems[i].kind == PROBLEM_RESENT)
-			return;
+	if (client_has_problem(c, s->is_idempotent ? PROBLEM_RESENT : PROBLEM_RETRIES))
+		return;
 	if (s->records.duplicated)
 		client_add_duplicates(c, s->records.duplicated)->is_risk =
 			client_allowed_duplicates(f, s) == s->records.duplicated &&

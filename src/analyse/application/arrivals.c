@@ -309,6 +309,7 @@ static void lookup_workload(struct id_lookup *t)
 		if (r && r->error != REQUEST_NEVER_SENT)
 			lookup_request(t, r);
 	}
+	lookup_join_groups(t);
 	lookup_order(t);
 	lookup_find_letter_shares(t);
 	lookup_doubts(t);

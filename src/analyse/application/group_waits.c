@@ -271,12 +271,27 @@ static void group_add_never_assigned(const struct wait_replay *r,
 	}
 }
 
+static bool group_reached_poison(const struct wait_replay *r,
+				 const struct watched_group *g)
+{
+	int64_t most = 0;
+	bool has = false;
+
+	for (size_t i = 0; r->unpoisoned && i < g->n_positions; i++) {
+		int64_t lag = watched_position_lag(&g->positions[i], r->now);
+
+		has = lag > most ? !watched_position_lag(&g->positions[i], r->unpoisoned)
+				 : has;
+		most = ns_max(most, lag);
+	}
+	return has;
+}
+
 void group_finish(struct wait_replay *r, struct subject_replay *s,
 		  const struct watched_group *g)
 {
 	struct watch_finding *w = &s->found;
 	struct span end = {ns_min(s->unseen_since_ns, r->end_ns), r->end_ns};
-	int64_t most_lag = 0;
 
 	for (size_t i = 0; i < s->n_positions; i++) {
 		const char *topic = r->now->topics[g->positions[i].topic].name;
@@ -290,18 +305,13 @@ void group_finish(struct wait_replay *r, struct subject_replay *s,
 		}
 		if (g->positions[i].is_read && !text_list_has(&w->topics, topic))
 			text_list_add(&w->topics, topic);
-		if (r->unpoisoned &&
-		    watched_position_lag(&g->positions[i], r->now) > most_lag) {
-			most_lag = watched_position_lag(&g->positions[i], r->now);
-			w->has_reached_poison = !watched_position_lag(&g->positions[i],
-								      r->unpoisoned);
-		}
 		w->end_partition_lag = ns_max(
 			w->end_partition_lag,
 			watched_position_lag(&g->positions[i],
 					     r->written ? r->written : r->now));
 	}
 	w->records = g->committed.total;
+	w->has_reached_poison = group_reached_poison(r, g);
 	w->overtaken = group_overtaken(s, g);
 	w->is_active |= w->records > 0;
 	w->end_lag = watched_lag(g, r->written ? r->written : r->now);

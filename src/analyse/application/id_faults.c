@@ -184,3 +184,29 @@ void lookup_add_damage(struct id_lookup *t, const struct scheduled_record *r,
 	*GROW(a->groups, a->n_groups) = (struct arrival_group){more, stage, r->seq,
 							       blame.is_during};
 }
+
+static bool group_leads_into(const struct id_lookup *t, const struct arrival_group *g,
+			     const struct arrival_group *next)
+{
+	int64_t gap_ns = next->damage.from_ns - g->damage.to_ns;
+
+	return g->damage.kind == DAMAGE_LOST && next->damage.kind == DAMAGE_LOST &&
+	       g->stage == next->stage && !g->is_during && next->is_during &&
+	       gap_ns > 0 && gap_ns < 2 * t->plan->every_ns &&
+	       g->damage.to_ns - g->damage.from_ns < ID_IN_CLIENT_NS;
+}
+
+void lookup_join_groups(struct id_lookup *t)
+{
+	struct arrival_finding *a = t->out;
+
+	for (size_t i = a->n_groups; i-- > 0;)
+		for (size_t k = 0; k < a->n_groups; k++) {
+			if (!group_leads_into(t, &a->groups[i], &a->groups[k]))
+				continue;
+			damage_add(&a->groups[k].damage, &a->groups[i].damage);
+			a->groups[k].first_seq = a->groups[i].first_seq;
+			a->groups[i] = a->groups[--a->n_groups];
+			break;
+		}
+}

@@ -129,6 +129,9 @@ void lookup_note_letters(struct id_lookup *t, uint32_t seq, enum id_fate fate);
 void lookup_add_damage(struct id_lookup *t, const struct scheduled_record *r,
 		       enum damage_kind kind, size_t stage, uint64_t count);
 
+/* After all requests: an unbroken row of lost ids that goes on into a fault was waiting for it, as in a backlog. */
+void lookup_join_groups(struct id_lookup *t);
+
 /* id_fates.c: counts one request, after lookup_find_usual(). */
 void lookup_request(struct id_lookup *t, const struct scheduled_record *r);
 /* id_duplicates.c. Of several last stages, the one with the most copies counts. */

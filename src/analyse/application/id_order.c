@@ -22,12 +22,13 @@ static int ranked_ids_compare(const void *left, const void *right)
 }
 
 /* False: it shares its key with no other id in one of these topics. */
-static bool ranked_id_fill(struct ranked_id *id, const struct id_lookup *t, size_t stage)
+static bool ranked_id_fill(struct ranked_id *id, const struct id_lookup *t,
+			   const struct scheduled_record *r, size_t stage)
 {
-	id->rank = t->ranks[id->r->seq][stage].rank;
+	*id = (struct ranked_id){.rank = t->ranks[r->seq][stage].rank, .r = r};
 	for (int i = (int)stage; i != FROM_REQUEST;
 	     i = stage_parent(t->plan, (size_t)i)) {
-		id->keys[i] = t->ranks[id->r->seq][i].key;
+		id->keys[i] = t->ranks[r->seq][i].key;
 		if (t->plan->arrives[i].kind == STAGE_TOPIC && !id->keys[i])
 			return false;
 	}
@@ -71,11 +72,10 @@ static void lookup_order_at(struct id_lookup *t, size_t stage, unsigned *behind)
 	const struct scheduled_record *latest = NULL;
 	size_t n = 0;
 
-	for (size_t i = 0; i < t->requests->len; i++) {
-		all[n] = (struct ranked_id){.r = &t->requests->items[i]};
-		n += all[n].r->outcome == OUTCOME_ACKED &&
-		     ranked_id_fill(&all[n], t, stage);
-	}
+	for (size_t i = 0; i < t->requests->len; i++)
+		if (t->requests->items[i].outcome == OUTCOME_ACKED &&
+		    ranked_id_fill(&all[n], t, &t->requests->items[i], stage))
+			n++;
 	qsort(all, n, sizeof(*all), ranked_ids_compare);
 	for (size_t i = 0; i < n; i++) {
 		const struct scheduled_record *r = all[i].r;

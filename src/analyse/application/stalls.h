@@ -66,6 +66,8 @@ struct watch_finding {
 
 	/* It acknowledges records, which count as committed. */
 	bool is_share_group;
+	/* In the partition with the most lag, it has committed all that lies before the poison record. */
+	bool has_reached_poison;
 	/* The longest time in which a partition had records, and was not yet assigned although a member had joined. */
 	struct span unassigned;
 	/* The measurement until its first member; empty if that came before the first fault, or never. */
@@ -77,8 +79,6 @@ struct watch_finding {
 	int64_t end_lag;
 	/* the greatest part of that in one partition */
 	int64_t end_partition_lag;
-	/* In the partition with the most lag, it has committed all that lies before the poison record. */
-	bool has_reached_poison;
 	/* With lag at the end: a program without `role` that was stopped before; else NULL. */
 	const char *stopped_program;
 	/* each change of its lag */

@@ -3,6 +3,7 @@
 
 #include "analyse/application/arrivals.h"
 #include "analyse/capture/captured_clients.h"
+#include "analyse/common/record_names.h"
 #include "model/plan/assigned_ids.h"
 
 /* ---- requests ---- */
@@ -28,11 +29,49 @@ static void history_add_found(struct history_draft *d, struct message place,
 			      : MESSAGE(HISTORY_FOUND_IN, place));
 }
 
-static void history_add_stage(struct history_draft *d, size_t stage, uint32_t count,
-			      bool has_ids)
+/* The latest request with its key that the topic has before it; none: no later one is there. */
+static struct record_ref history_find_overtaker(const struct history_draft *d,
+						size_t stage, uint32_t key, uint32_t rank)
+{
+	struct record_ref latest = {0};
+	struct ledger_cursor at = {0};
+	struct arrived row, before = {0};
+
+	/* The row of a rank follows that of its key. */
+	for (const uint8_t *p;
+	     key && (p = ledger_next_row(d->run, LEDGER_ARRIVED, ANY_WORKLOAD, &at));
+	     before = row) {
+		arrived_unpack(&row, p);
+		if (row.workload == d->out.ref.workload &&
+		    row.stage == ARRIVED_RANK + stage && before.count == key &&
+		    row.count < rank && row.seq > d->out.ref.number &&
+		    row.seq > latest.number)
+			latest = record_ref_of(row.workload, row.seq);
+	}
+	return latest;
+}
+
+/* `counts`: its rows, by their stage. */
+static struct message history_stage_name(const struct history_draft *d, size_t stage,
+					 const uint32_t *counts)
+{
+	struct message name = arrival_stage_name(d->plan, stage);
+	struct record_ref later = history_find_overtaker(
+		d, stage, counts[ARRIVED_KEY + stage], counts[ARRIVED_RANK + stage]);
+	char *other = later.kind ? record_name(d->run, later) : NULL;
+
+	if (other)
+		name = MESSAGE(HISTORY_OVERTAKEN, name, other);
+	free(other);
+	return name;
+}
+
+static void history_add_stage(struct history_draft *d, size_t stage,
+			      const uint32_t *counts, bool has_ids)
 {
 	const struct event *ev = history_stage_event(d, stage);
-	struct message name = arrival_stage_name(d->plan, stage);
+	struct message name = history_stage_name(d, stage, counts);
+	uint32_t count = counts[stage];
 
 	if (count && count < (uint32_t)d->plan->arrives[stage].times)
 		history_add(d, HISTORY_AT_END, HISTORY_MISSING,
@@ -56,7 +95,7 @@ static void history_add_stage(struct history_draft *d, size_t stage, uint32_t co
 
 static void history_add_stages(struct history_draft *d)
 {
-	uint32_t counts[ARRIVED_AS_FAILED + STAGES_MAX] = {0};
+	uint32_t counts[ARRIVED_RANK + STAGES_MAX] = {0};
 	bool has_ids[STAGES_MAX] = {false};
 	struct ledger_cursor at = {0};
 	struct arrived row;
@@ -71,7 +110,7 @@ static void history_add_stages(struct history_draft *d)
 			counts[row.stage] = row.count;
 	}
 	for (size_t i = 0; i < d->plan->n_arrives && i < STAGES_MAX; i++)
-		history_add_stage(d, i, counts[i], has_ids[i]);
+		history_add_stage(d, i, counts, has_ids[i]);
 	for (size_t i = ARRIVED_BESIDE; i < ARRIVED_BESIDE + TOPICS_BESIDE_MAX; i++) {
 		const struct event *ev = counts[i] ? history_stage_event(d, i) : NULL;
 

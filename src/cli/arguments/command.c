@@ -12,7 +12,7 @@ const struct command commands[] = {
 	{"check", "[FOLDER|FILE] [-- COMMAND]",
 	 "find lost and duplicated records when Kafka fails", 0, SIZE_MAX, command_check,
 	 COMMANDS_MAIN,
-	 "It starts the project of the folder (default: this one) and COMMAND, injects faults for a minute or two, and leaves its scenario in kchaos-check.yaml. Without a Compose file, COMMAND gets a cluster at localhost:9092. You can repeat --program, --setup, --header and --arrives."},
+	 "It starts the project (default: this folder) and COMMAND, injects faults for minutes, and saves kchaos-check.yaml. Without a Compose file, COMMAND gets a cluster at localhost:9092. Commands, headers and places can repeat."},
 	{"hunt", "[SCENARIO]", "search for faults that do harm, and shrink them", 0, 1,
 	 command_hunt, COMMANDS_EXPERIMENTS,
 	 "It keeps the cluster, the workloads and the expectations about safety. Without SCENARIO it tests Kafka's own promises. A failure is saved as NAME-found.yaml."},

@@ -26,8 +26,7 @@
 	X(STRICT, "strict", 0, NULL,                                                                                \
 	  "inconclusive if a limit is within a value's error bar")                                                  \
 	X(COMPLETE, "complete", 0, NULL, "inconclusive if any part was not checked")                                \
-	X(RETRY, "retry", 0, "N",                                                                                   \
-	  "repeat, at most N times, a run that a busy machine or a missed query spoilt")                            \
+	X(RETRY, "retry", 0, "N", "repeat a run that noise spoilt, at most N times")                                \
 	X(OUT, "out", 'o', "PATH", "where the results are written")                                                 \
 	X(SET, "set", 0, "NAME=VALUE",                                                                              \
 	  "change a Kafka setting, a variable or the image")                                                        \
@@ -76,14 +75,14 @@
 	  "fail if a reader processes a record twice")                                                              \
 	X(IN_ORDER, "in-order", 0, NULL,                                                                            \
 	  "fail if requests with one key change their order")                                                       \
-	X(INVARIANT, "invariant", 0, "COMMAND",                                                                     \
-	  "must succeed whenever all work is done; also SERVICE:COMMAND")                                           \
+	X(INVARIANT, "invariant", 0, "CMD",                                                                         \
+	  "must hold when all work is done; also SERVICE:CMD")                                                      \
 	X(DEAD_LETTERS, "dead-letters", 0, "PLACE",                                                                 \
 	  "where ids may end instead, written as for --arrives")                                                    \
 	X(ID_FROM, "id-from", 0, "MEMBER",                                                                          \
-	  "also follow this id of the JSON response; . is the whole response")                                      \
+	  "also follow this id of the JSON response; . is all")                                                     \
 	X(SLOW_FAULTS, "slow-faults", 0, NULL,                                                                      \
-	  "add a rolling restart, a new address, a freeze, a long outage")                                          \
+	  "add a rolling restart, long outages and more")                                                           \
 	X(TRY_BOOTSTRAP, "try-bootstrap", 0, NULL,                                                                  \
 	  "add a start while its first broker is down")                                                             \
 	X(SKIP, "skip", 0, "FAULTS",                                                                                \
@@ -121,7 +120,7 @@
 	  "minority, majority, controller, load, single, homework, ci, pytest, junit, kubernetes or systemd")       \
 	X(NODES, "nodes", 0, "N", "KRaft nodes instead of the Compose file's Kafka")                                \
 	X(KAFKA, "kafka", 0, "SERVICES",                                                                            \
-	  "services that are the Kafka to test, with commas; others run as they are")                               \
+	  "the Kafka to test, with commas; others just run")                                                        \
 	X(CONTROLLERS, "controllers", 0, "C",                                                                       \
 	  "controllers: combined with brokers, or dedicated nodes")                                                 \
 	X(REGRESSION, "fail-on-regression", 0, NULL,                                                                \

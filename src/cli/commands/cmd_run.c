@@ -175,6 +175,17 @@ static int cmd_run_attempt(const struct cli *cli, struct attempts *a, struct err
 	return rc;
 }
 
+static int cmd_run_conclude(const struct cli *cli, const struct attempts *a,
+			    int exit_code, struct err *e)
+{
+	if (run_document_write(cli, a->dir, e) < 0)
+		return -1;
+	if (a->was_signalled && cli->verifies_if_interrupted)
+		return err_set(e, CODE_INTERRUPTED,
+			       "interrupted; the verdict is about the faults until then");
+	return exit_code;
+}
+
 int command_run(const struct cli *cli, struct err *e)
 {
 	struct verdict_opts how = {.rigour = cli_rigour(cli),
@@ -207,11 +218,7 @@ int command_run(const struct cli *cli, struct err *e)
 					      &again, e);
 	}
 	watchdog_end(a.watchdog);
-	if (rc >= 0 && run_document_write(cli, a.dir, e) < 0)
-		rc = -1;
-	if (rc >= 0 && a.was_signalled && cli->verifies_if_interrupted)
-		rc = err_set(e, CODE_INTERRUPTED,
-			     "interrupted; the verdict is about the faults until then");
+	rc = rc < 0 ? rc : cmd_run_conclude(cli, &a, rc, e);
 	free(a.dir);
 	return rc;
 }

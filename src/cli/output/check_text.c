@@ -350,6 +350,13 @@ static int check_add_requests(const struct check_request *r, struct strbuf *out,
 	return r->arrives.len || check_has_id(r) ? check_add_path(r, out, e) : 0;
 }
 
+static const char *check_option_of_ids(const struct check_request *r)
+{
+	if (r->is_in_order)
+		return "in-order";
+	return r->dead_letters.len ? "dead-letters" : NULL;
+}
+
 /* One that was given, and is about requests; or NULL. */
 static const char *check_request_option(const struct check_request *r)
 {
@@ -359,9 +366,7 @@ static const char *check_request_option(const struct check_request *r)
 		return "arrives";
 	if (r->headers.len)
 		return "header";
-	if (r->dead_letters.len || r->is_in_order)
-		return r->is_in_order ? "in-order" : "dead-letters";
-	return r->every_ns ? "rate" : NULL;
+	return r->every_ns ? "rate" : check_option_of_ids(r);
 }
 
 static int check_refuse_options(const struct check_request *r, struct err *e)
@@ -385,11 +390,11 @@ static int check_refuse_options(const struct check_request *r, struct err *e)
 	if ((r->method || r->id_from) && !r->url)
 		return err_set(e, CODE_OPTIONS_TOGETHER, "option '--%s' needs '--url'",
 			       r->method ? "method" : "id-from");
-	if ((r->is_in_order || r->dead_letters.len) && !check_has_id(r))
+	if (check_option_of_ids(r) && !check_has_id(r))
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
 			"option '--%s' needs {id}, {uuid} or {number} in the request",
-			r->is_in_order ? "in-order" : "dead-letters");
+			check_option_of_ids(r));
 	if (r->key && !r->topic)
 		return err_set(e, CODE_OPTIONS_TOGETHER,
 			       "option '--key' needs '--topic'");

@@ -99,6 +99,7 @@ def of_request(h: History, index: int, seq: int, finding: str) -> Iterator[str]:
         "lost": row.outcome == ACKED and not all(has) and bool(h.texts("missing")),
         "duplicated": any(counts[i] > 1 and f"found {counts[i]} times" in " ".join(h.texts("found")) for i in range(len(stages))),
         "dual_writes": row.outcome != ACKED and any(has) and not all(has),
+        "out_of_order": row.outcome == ACKED and "behind the later request" in " ".join(h.texts("found")),
         "rejected": row.outcome == REJECTED,
     }
     yield from differs("it is an example", True, is_one[finding])

@@ -8,6 +8,7 @@ from remarks import Remarks
 from spans import FOREVER, SECOND
 
 NEVER_SENT = -166
+BESIDE, UNCOMMITTED = 100, 200
 OUTCOMES = {ACKED: "accepted", REJECTED: "refused", UNKNOWN: "unknown"}
 TOTALS = (*OUTCOMES.values(), "lost", "unverified", "set_aside", "duplicated", "refused_found", "unknown_found")
 
@@ -22,6 +23,8 @@ class Stage:
     planned: Json
     # None: the request.
     parent: "Stage | None"
+    # An audit log has a row for each delivery.
+    is_trail: bool
 
     @property
     def passes_on(self) -> bool:
@@ -43,7 +46,7 @@ class Stage:
         return [*(self.parent.branch() if self.parent else []), self]
 
     def excess(self, seq: int) -> int:
-        return max(0, self.copies.get(seq, 0) - self.times)
+        return 0 if self.is_trail else max(0, self.copies.get(seq, 0) - self.times)
 
 
 class Ids:
@@ -62,7 +65,8 @@ class Ids:
             is_read, is_drained = (any(e[key] for e in reads) for key in ("complete", "drained"))
             is_read |= any(e.get("as_of_ns") for e in reads)
             parent = [None, *self.stages][index - planned.get("skips", 0)]
-            self.stages.append(Stage(planned["times"], copies, is_read, is_drained, planned, parent))
+            is_trail = "audit" in planned["target"] and any(a["kind"] == "replay" for p in run.plan["phases"] for a in p["actions"])
+            self.stages.append(Stage(planned["times"], copies, is_read, is_drained, planned, parent, is_trail))
         self.last_stages = [s for s in self.stages if not any(other.parent is s for other in self.stages)]
         self.allows_redelivery = bool(run.plan.get("allows_redelivery"))
         self.has_old_backlog = False
@@ -70,8 +74,19 @@ class Ids:
         reads = run.events("arrival", workload=workload["name"])
         named = [place["target"] for place in workload.get("dead_letters", [])]
         dead = [[number, e["stage"]] for e in reads if e.get("topic") in named or e.get("topic", "").lower().endswith("dlt")]
+        dead += self.usual_branches(run, [row for row in rows if row[2] == number])
         letters = self.accepted & {seq for seq, _, *place in rows if place in dead}
         self.set_aside = {seq for seq in letters if not self.stages[-1].has(seq)}
+        uncommitted = self.accepted & {seq for seq, _, *place in rows if place == [number, UNCOMMITTED]}
+        self.waiting = {seq for seq in uncommitted - self.excused - self.set_aside if any(s.lacks(seq) for s in self.stages)}
+
+    def usual_branches(self, run: Recording, rows: list[tuple[int, ...]]) -> list[list[int]]:
+        """Topics beside the path that get a few of the ids instead of the last stage, well before the first fault."""
+        begin = min((e["t"] for e in run.events("action", step="requested")), default=FOREVER) - 3 * SECOND
+        early = self.accepted & {r.seq for r in run.asked(self.workload) if r.sent < begin}
+        places = {tuple(place) for _, _, *place in rows if BESIDE <= place[1] < UNCOMMITTED}
+        found = {place: early & {seq for seq, _, *there in rows if tuple(there) == place} for place in places}
+        return [list(place) for place, ids in found.items() if 0 < 2 * len(ids) < len(early) and not any(map(self.stages[-1].has, ids))]
 
     def find_excused(self, run: Recording, reported: Json) -> set[int]:
         """As many as are reported: of the missing ids before all faults, and of the last ones if there is a poison."""
@@ -116,11 +131,11 @@ class Ids:
     def is_complete(self) -> bool:
         """Nothing more can be lost or duplicated than is counted."""
         is_observed = all(s.is_observed or s.passes_on for s in self.stages)
-        return bool(self.accepted) and self.is_drained and is_observed and not self.has_old_backlog
+        return bool(self.accepted) and self.is_drained and is_observed and not self.has_old_backlog and not self.waiting
 
     def lost_at(self, last: Stage) -> set[int]:
         """An id may still wait at a stage that was not read, so later ones prove nothing."""
-        left, is_known, missing = self.accepted - self.excused - self.set_aside, self.is_drained, set[int]()
+        left, is_known, missing = self.accepted - self.excused - self.set_aside - self.waiting, self.is_drained, set[int]()
         for stage in last.branch():
             is_known &= stage.is_read
             missing = {seq for seq in left if is_known and stage.is_observed and stage.lacks(seq)}

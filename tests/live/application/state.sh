@@ -43,6 +43,8 @@ bugs() {
 	check "a balance that is charged again fails" is "$rc" 1 "$name"
 	check "both bugs are named: $(problems)" test "$(problems)" = "first:not-idempotent relay:out-of-order"
 	check "with a row before and after" says 'rows of .balances. changed .* such as .*cents=[0-9]+.* to .*cents=[0-9]+'
+	check "the history of its example names the later request" grep -q 'topic payments, behind the later request kc' \
+		<("$KCHAOS" history "$work/$name" "$(field "$name" '[p["example"] for c in r["application"]["clients"] for p in c["problems"] if p["kind"] == "out-of-order"][0]')")
 	check "the invariant names a phase" says "it broke after '"
 }
 

@@ -42,7 +42,7 @@ check "a single broker takes one line" says live-causes-prefetch 'cluster there 
 check "without a list of settings" lacks live-causes-prefetch 'needs 3'
 check "a lag is a sentence" says live-causes-prefetch 'FAIL consumer c lagged by 1257 records'
 check "a longer fault was not tried, rather than not seen" says guide-shop-fixed \
-	'not tried .*; Kafka down for longer than 13 s details .* 6 of 10 checks ran'
+	'not tried .*; Kafka down for longer than 13 s details .* 6 of 11 checks ran'
 check "an outage is not longer than the run" says random-6 'writer unavailable for 11.98 s, until the end of the run'
 check "the duplicates of a pass are explained" says live-bulk 'perf stored 990 duplicates: it has no idempotence'
 check "losses of kchaos' producers are traced" says live-captured-clients-clients "22 lost by the scenario's own producers"

@@ -27,7 +27,7 @@ KEYWORD = re.compile(r"^ *\+[\d.]+ s  (rate|loss|cpu|corrupt|configure|elect|rep
 
 SENTENCES = {
     "shop-fails": [r"FAIL 852 of 1807 accepted requests lost, 3 duplicated ✗ 814 lost by api: .* ✗ 38 lost .* ✗ 3 dup"],
-    "shop-correct": [r"not tried commit before .* PASS +up to topic orders; not checked: what group packing .* hold; 6 of 10 checks ran.* instead of the file's Kafka"],
+    "shop-correct": [r"not tried commit before .* PASS +up to topic orders; not checked: what group packing .* hold; 6 of 11 checks ran.* instead of the file's Kafka"],
     "slow-follower": [r"network of kafka\d limited to \d+ KiB/s"],
     "slow-network": [r"\d+ % of the packets of kafka\d dropped"],
     "cpu-starved-broker": [r"kafka\d limited to 0\.\d+ CPU"],

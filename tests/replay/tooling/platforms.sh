@@ -11,7 +11,7 @@ mkdir -p "$clone"/{src/cli,src/report/html,src/packaging,compose/host,tests}
 cp "$top/compose/host/"{pkg-config,packages}.sh "$clone/compose/host/"
 cp "$top/src/packaging/join.sh" "$clone/src/packaging/"
 touch "$clone"/src/{cli/{main,other}.c,report/html/{page.css,page.js,package-lock.json}}
-for script in src/report/html/{uplot,embed}.sh src/packaging/{build-id,librdkafka}.sh tests/run.sh; do
+for script in src/report/html/uplot.sh src/packaging/{build-id,embed,librdkafka}.sh tests/run.sh; do
 	printf '#!/bin/sh\necho "%s $*" >>%s\nmkdir -p build/page\n' "$script" "$work/calls" >"$clone/$script"
 	chmod +x "$clone/$script"
 done

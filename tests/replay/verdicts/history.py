@@ -11,7 +11,7 @@ from recording import Recording
 
 ABOUT_RECORDS = ("lost", "duplicated", "reordered", "unaccounted", "torn_transactions", "aborted_visible", "not_exactly_once",
                  "dual_writes", "out_of_order", "redelivered", "rejected", "skipped", "vanished", "inconsistent_offsets", "nonmonotonic_polls")
-COUNTED_AS = {"dual-write": "dual_writes", **dict.fromkeys(("no-idempotence", "sent-again", "processed-twice", "identical-copies"), "duplicated")}
+COUNTED_AS = {"dual-write": "dual_writes", "out-of-order": "out_of_order", **dict.fromkeys(("no-idempotence", "sent-again", "processed-twice", "identical-copies"), "duplicated")}
 
 
 def examples(results):
@@ -23,7 +23,7 @@ def examples(results):
             yield x["kind"], x["example"]
     for client in (results.get("application") or {}).get("clients", []):
         for p in client["problems"]:
-            if p["count"] or p["kind"] in ("dual-write", "identical-copies"):
+            if p["count"] or p["kind"] in ("dual-write", "out-of-order", "identical-copies"):
                 yield COUNTED_AS.get(p["kind"], "lost"), p["example"]
 
 

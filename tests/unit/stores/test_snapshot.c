@@ -1,5 +1,7 @@
 /* Which differences between two readings of a store count as changes. */
 #include "base/mem.h"
+#include "base/secret.h"
+#include "stores/row.h"
 #include "stores/script.h"
 #include "stores/snapshot.h"
 #include "unit.h"
@@ -59,4 +61,16 @@ LOOP_TEST(only_what_a_correct_reader_would_not_change_counts, ARRAY_LEN(readings
 	table_changes_release(&changes);
 	store_snapshot_release(&before);
 	store_snapshot_release(&after);
+}
+
+TEST(a_name_of_a_column_is_no_secret)
+{
+	char *text;
+
+	secret_add_parts("key=product_name");
+	free(stored_row_text(
+		&(struct stored_row){.columns = "product_name", .values = "tea"}, NULL));
+	text = secret_mask_output("product_name=tea");
+	ck_assert_str_eq(text, "product_name=tea");
+	free(text);
 }

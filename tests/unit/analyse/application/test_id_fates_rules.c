@@ -557,7 +557,7 @@ static void put_in_order(size_t stage, const char *keys, const char *ranks)
 		memset(all, 0, sizeof(all));
 	lookup.ranks = all;
 	is.records.n_seqs = REQUESTS;
-	for (int i = 0; keys[i]; i++) {
+	for (int64_t i = 0; keys[i]; i++) {
 		all[i][stage] = (struct recorded_rank){(uint32_t)(keys[i] - '0'),
 						       (uint32_t)(ranks[i] - '0')};
 		is.requests[i].sent_ns = S(2 * i);
