@@ -276,6 +276,8 @@ struct message library_advice(const struct application_client *c,
 	if (c->seen && c->seen->family == FAMILY_KAFKAJS && c->seen->is_idempotent &&
 	    p->kind == PROBLEM_REPLICAS)
 		return kafkajs_needs_keys();
+	if (p->is_unexplained)
+		return MESSAGE_PLAIN(APP_CHANGE_LOG_IDS);
 	if (p->kind == PROBLEM_NEVER_BACK && p->log_line.en && c->seen &&
 	    client_id_is_connect_task(c->seen->client_id))
 		return MESSAGE_PLAIN(APP_CHANGE_TASK);

@@ -15,6 +15,11 @@ bool word_list_has(const char *list, const char *word)
 	return false;
 }
 
+static char name_lower(char c)
+{
+	return (char)tolower((unsigned char)c);
+}
+
 /* A capital after a small letter begins the next word. */
 static bool name_word_goes_on(const char *p)
 {
@@ -32,7 +37,7 @@ static const char *name_next_word(const char *p, char word[NAME_WORD_SIZE])
 	if (!*p)
 		return NULL;
 	do
-		word[n++] = (char)tolower((unsigned char)*p++);
+		word[n++] = name_lower(*p++);
 	while (n + 1 < NAME_WORD_SIZE && name_word_goes_on(p));
 	while (n > 1 && isdigit((unsigned char)word[n - 1]))
 		n--;

@@ -79,6 +79,11 @@
 	  "поочерёдный перезапуск, смена адреса и долгий простой (--slow-faults)") \
 	X(APP_CHANGE_TASK, "Connect does not start a failed task again: raise the connector's own setting for retries, such as max.retries, and restart failed tasks with POST /connectors/NAME/restart?includeTasks=true&onlyFailed=true", \
 	  "Kafka Connect не перезапускает упавшую задачу: увеличьте число повторов в настройках коннектора, например max.retries, и перезапускайте задачи запросом POST /connectors/NAME/restart?includeTasks=true&onlyFailed=true") \
+	X(APP_PASSED_OVER, "its group has committed {0} {0:id|ids} without a result, and the run does not show why", \
+	  "его группа зафиксировала идентификаторы без результата ({0}), и прогон не показывает почему") \
+	X(FOUND_UNEXPLAINED, "committed without a result, for an unknown reason", "зафиксированы без результата по неизвестной причине") \
+	X(APP_CHANGE_LOG_IDS, "none is known; log each id with what became of it, and follow the example with `kchaos history`", \
+	  "неизвестно; пишите в лог каждый идентификатор с исходом и проследите пример командой `kchaos history`") \
 	X(APP_CHANGE_OUTBOX, "use an outbox: store the event in the same database transaction, and let a relay send it until Kafka has acknowledged it", \
 	  "сохраняйте событие в той же транзакции базы данных (таблица исходящих) и отправляйте его отдельно, пока Kafka не подтвердит запись") \
 	X(APP_CHANGE_PASS_ERROR, "do not swallow the error of that write: fail the request, or repeat the write", \
@@ -206,7 +211,7 @@
 	X(APP_CHANGE_NO_IDEMPOTENCE, "{0} has no idempotent producer; {1}", "в {0} нет идемпотентного продюсера; {1}") \
 	X(APP_CHANGE_REPLICAS, "make sure that the topic has 3 replicas, min.insync.replicas=2 and no unclean elections; if it has, suspect the library", \
 	  "проверьте, что у топика 3 реплики, min.insync.replicas=2 и нет нечистых выборов; если так, причину ищите в библиотеке") \
-	X(APP_CHANGE_COMMIT, "commit after the work is done", "фиксируйте смещения после обработки") \
+	X(APP_CHANGE_COMMIT, "commit a record only when it and all before it are done", "фиксируйте запись, лишь когда обработаны она и все предыдущие") \
 	X(APP_CHANGE_RETRY, "repeat the work until it succeeds, or put the record into a dead-letter topic", \
 	  "повторяйте обработку до успеха или кладите запись в топик недоставленных") \
 	X(APP_CHANGE_SET_ASIDE, "catch the parser's error, log the record or put it into a dead-letter topic, and go on", \

@@ -100,7 +100,7 @@ int running_check_invariants(struct running_scenario *r, int phase, struct err *
 	w->is_due |= phase != NO_PHASE && r->plan->phases[phase].n_actions;
 	if (r->is_overloaded || !invariants_are_open(r) ||
 	    (w->has_baseline ? !w->is_due || !phase_leaves_clients_served(r, phase)
-			     : (size_t)(phase + 1) < plan_first_fault_phase(r->plan)))
+			     : phase + 1 < (int)plan_first_fault_phase(r->plan)))
 		return 0;
 	if (!w->has_baseline)
 		running_stage(

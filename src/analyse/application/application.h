@@ -53,6 +53,8 @@ struct client_problem {
 	bool is_outside_kafka;
 	/* The run shows that it waits for its sends, has a topic of dead letters, or readers that skip repetitions. */
 	bool has_usual_fix;
+	/* Of skipped ids: no fault of that time can have made its work fail, and it has logged no error. */
+	bool is_unexplained;
 	/* records or ids; 0: it is not about them */
 	uint64_t count;
 	/* how many of them a deployment has caused */

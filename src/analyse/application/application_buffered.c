@@ -90,8 +90,10 @@ static void workload_judge_buffering(const struct findings *f, size_t workload,
 	a->buffered = MESSAGE(APP_BUFFERED, n,
 			      ids ? MESSAGE_PLAIN(APP_BUFFERED_NOT_KILLED)
 				  : MESSAGE_PLAIN(APP_BUFFERED_NO_IDS));
-	client_add_problem(writer, PROBLEM_UNCHECKED_SEND, 0, a->buffered)->is_risk =
-		true;
+	/* A mirror has them in another Kafka. */
+	if (!replacement_has(&f->run->header.replacement, REPLACED_OTHER_KAFKA, NULL))
+		client_add_problem(writer, PROBLEM_UNCHECKED_SEND, 0, a->buffered)
+			->is_risk = true;
 }
 
 void find_buffered_requests(const struct findings *f, const struct records *records,

@@ -292,6 +292,23 @@ static struct message hop_branch(const struct hop *h)
 	return path_has_branches(h->w) ? arrival_stage_name(h->w, h->to) : MESSAGE_NONE;
 }
 
+/* Has a fault of the time of a loss hit another service, or what a reader works with? */
+static bool hop_work_was_disturbed(const struct hop *h)
+{
+	for (size_t i = 0; i < h->ids->n_groups; i++) {
+		const struct damage *d = &h->ids->groups[i].damage;
+		const struct action_finding *a = d->action >= 0
+							 ? &h->f->actions[d->action]
+							 : NULL;
+
+		if (a && h->ids->groups[i].stage == h->to && d->kind == DAMAGE_LOST &&
+		    (action_fails_processing(a) ||
+		     (a->nodes.len && is_aux_service(a->nodes.id[0]))))
+			return true;
+	}
+	return false;
+}
+
 static void hop_add_reader_problem(const struct hop *h, struct application_client *c,
 				   enum problem_kind kind, enum msg_id text, uint64_t n)
 {
@@ -308,6 +325,7 @@ static void hop_add_reader_problem(const struct hop *h, struct application_clien
 		h, kind == PROBLEM_SKIPPED ? ACTION_FAILS_DATABASE | ACTION_RUNS_COMMAND
 					   : ACTION_KILLS | ACTION_STOPS_GRACEFULLY |
 						     ACTION_STOPS_CLIENTS);
+	p->is_unexplained = kind == PROBLEM_SKIPPED && !hop_work_was_disturbed(h);
 	p->has_usual_fix = kind == PROBLEM_SKIPPED && h->ids->set_aside;
 	p->place = hop_branch(h);
 }

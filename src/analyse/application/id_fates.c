@@ -97,8 +97,10 @@ void lookup_request(struct id_lookup *t, const struct scheduled_record *r)
 	struct arrival_finding *a = t->out;
 	bool is_found = false;
 
-	for (size_t i = 0; i < t->plan->n_arrives; i++)
+	for (size_t i = 0; i < t->plan->n_arrives; i++) {
 		is_found = is_found || t->counts[r->seq][i] > 0;
+		t->passed[i] += t->counts[r->seq][i];
+	}
 	a->tally.sent++;
 	lookup_duplicates(t, r);
 	if (r->outcome != OUTCOME_ACKED)

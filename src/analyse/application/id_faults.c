@@ -122,6 +122,31 @@ static const char *stage_topic_before(const struct workload_plan *w, size_t stag
 	return w->arrives[stage].is_unplaced ? path_first_topic(w) : NULL;
 }
 
+/* An id that has waited in an outbox comes to its reader much later: when the topic has grown by it and the earlier ones. */
+static struct span request_at_reader(const struct id_lookup *t, struct span under_way,
+				     size_t stage)
+{
+	int source = stage_source(t->plan, stage);
+	const struct watch_finding *w =
+		source == FROM_REQUEST
+			? NULL
+			: findings_watch(t->f, t->plan->arrives[source].target, false);
+	size_t low = 0, high = w ? w->n_growth : 0;
+
+	while (low < high) {
+		size_t middle = low + (high - low) / 2;
+
+		if (w->growth[middle].records + w->records_before < t->passed[source])
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	if (!w || low == w->n_growth ||
+	    w->growth[low].at_ns < under_way.to_ns + ID_IN_CLIENT_NS)
+		return under_way;
+	return (struct span){w->growth[low].at_ns, w->growth[low].at_ns};
+}
+
 /* Behind a topic, errors of the reader's work come first, then its end. Of other faults, an earlier one counts however
  * long ago it ended, because an application may never recover. */
 static struct blame request_find_fault(const struct id_lookup *t,
@@ -137,13 +162,14 @@ static struct blame request_find_fault(const struct id_lookup *t,
 		return (struct blame){stage_next_fault(t, r, stage), false};
 	if (topic) {
 		struct stage_source reader = {topic, ns_max(t->plan->every_ns, 1)};
+		struct span at_reader = request_at_reader(t, under_way, stage);
 		int end = fault_behind(t->f,
-				       (struct symptom){.onset = under_way,
+				       (struct symptom){.onset = at_reader,
 							.reach = action_reaches_reader,
 							.subject = &reader})
 				  .action;
 		struct blame error = fault_behind(
-			t->f, (struct symptom){.onset = under_way,
+			t->f, (struct symptom){.onset = at_reader,
 					       .reach = action_reaches_processing,
 					       .subject = &t->plan->arrives[stage]});
 

@@ -44,6 +44,8 @@ struct id_lookup {
 	bool may_be_replayed[STAGES_MAX];
 	/* The copies at a last stage that have been put down to the retries of writers behind a reader. */
 	uint64_t retried_copies[STAGES_MAX];
+	/* The copies that each stage has of the requests up to the one that is being judged. */
+	int64_t passed[STAGES_MAX];
 	/* The row and the stage of the first accepted id with FATE_EXCUSED; NULL: there is none. */
 	const struct missing_id_rule *excuse;
 	size_t excused_stage;

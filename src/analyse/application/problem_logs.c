@@ -97,6 +97,10 @@ void find_problem_logs(const struct findings *f, struct application *a)
 				client_read_log(f, c, &lines, &len);
 			c->problems[i].log_line = problem_find_line(&c->problems[i], when,
 								    lines, len);
+			c->problems[i].is_unexplained &= !c->problems[i].log_line.en;
+			if (c->problems[i].is_unexplained)
+				c->problems[i].text = MESSAGE(APP_PASSED_OVER,
+							      c->problems[i].count);
 			run_log_lines_free(lines, len);
 		}
 }

@@ -108,6 +108,8 @@ static struct message problem_cause(const struct application_client *c,
 		{PROBLEM_REPROCESSED, MSG_BUG_REPROCESSED},
 	};
 
+	if (p->is_unexplained)
+		return MESSAGE_PLAIN(FOUND_UNEXPLAINED);
 	if (p->kind == PROBLEM_ACKS)
 		return message_text(c->seen->acks & USED_ACKS_0 ? "acks=0" : "acks=1");
 	if (p->kind == PROBLEM_RESENT && c->seen->renumbered)
