@@ -267,7 +267,7 @@ struct next_steps next_steps_of(const struct findings *f, const struct expect_re
 	s.has_passed = NULL;
 	if (advice_drop_canary(&s))
 		return s.found;
-	if (application_explains(f, x))
+	if (application_explains(f, x) || expect_is(x, EXPECT_IS_INVARIANT))
 		return s.found;
 	advise_on_ids(&s);
 	if (s.found.len == 0 && lookup->where != MSG_COUNT) {

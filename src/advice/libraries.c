@@ -270,6 +270,13 @@ static struct message library_usual_advice(const struct application_client *c,
 	return MESSAGE_NONE;
 }
 
+static bool problem_is_failed_task(const struct application_client *c,
+				   const struct client_problem *p)
+{
+	return p->kind == PROBLEM_NEVER_BACK && p->log_line.en && c->seen &&
+	       client_id_is_connect_task(c->seen->client_id);
+}
+
 struct message library_advice(const struct application_client *c,
 			      const struct client_problem *p)
 {
@@ -278,8 +285,7 @@ struct message library_advice(const struct application_client *c,
 		return kafkajs_needs_keys();
 	if (p->is_unexplained)
 		return MESSAGE_PLAIN(APP_CHANGE_LOG_IDS);
-	if (p->kind == PROBLEM_NEVER_BACK && p->log_line.en && c->seen &&
-	    client_id_is_connect_task(c->seen->client_id))
+	if (problem_is_failed_task(c, p))
 		return MESSAGE_PLAIN(APP_CHANGE_TASK);
 	if (p->kind == PROBLEM_NEVER_BACK && python_producer_was_refused(c->seen))
 		return python_needs_new_producer();

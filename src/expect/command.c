@@ -6,7 +6,7 @@
 /* Exit codes of the shell. */
 enum { NOT_EXECUTABLE = 126, NOT_FOUND = 127 };
 /* Of a long command, the beginning is shown. */
-enum { COMMAND_SHOWN = 60, COMMAND_HEADED = 16 };
+enum { COMMAND_SHOWN = 60, COMMAND_HEADED = 12 };
 
 /* The last result before `later`, which may be NULL. */
 static const struct event *check_find(const struct evaluation *j,
@@ -171,7 +171,6 @@ static const struct expect_row invariant_expectation = {
 	.fields = invariant_fields,
 	.shorthand = "run",
 	.example = "invariant: ./books-balance.sh",
-	.advice = SEARCH_COMMAND,
 	.evaluate = evaluate_invariant,
 };
 EXPECT_REGISTER(invariant_expectation)

@@ -288,7 +288,7 @@ static const struct action_row replay_row = {
 	.type.fields = replay_fields,
 	.type.is_chain = true,
 	.type.sentence =
-		{"the last records delivered again[except:, except to {except}]",
+		{"a replay of the last records[except:, except to {except}]",
 		 "повторная доставка последних записей[except:, кроме {except}]"},
 	.help = "pause the requests, set the readers' offsets back, and compare the stores",
 	.example = "replay",

@@ -53,6 +53,7 @@
 	  "нужно завершить читателя сразу после фиксации, пока он навёрстывает отставание") \
 	X(TRY_REPLAY, "the replay did not take place", \
 	  "повторная доставка не состоялась") \
+	X(TRY_BUSY, "the application did not finish its work before the replay", "приложение не закончило работу перед повторной доставкой") \
 	X(TRY_NOT_REPLAYED, "a reader was not seen to commit the records again", \
 	  "не видно, чтобы читатель снова зафиксировал записи") \
 	X(TRY_TRANSACTIONS, "readers with transactions get no record twice", \

@@ -57,6 +57,10 @@ static const struct json_layout capture_note_layout = {sizeof(struct capture_not
 
 char *capture_note_to_json(const struct capture_note *note)
 {
+	/* The offsets have the same names of groups and topics, and the analysis joins them. */
+	if (note->name && (note->kind == NOTED_JOIN || note->kind == NOTED_COMMIT ||
+			   note->kind == NOTED_TOPIC))
+		secret_exempt(note->name);
 	return json_layout_text(&capture_note_layout, note, 0);
 }
 

@@ -324,6 +324,8 @@ static enum msg_id client_trial_of_replay(const struct client_trial *t)
 							      : MSG_TRY_NOT_REPLAYED;
 	if (strcmp(fact_value(spared, "why"), "transactions") == 0)
 		return MSG_TRY_TRANSACTIONS;
+	if (strcmp(fact_value(spared, "why"), "busy") == 0)
+		return MSG_TRY_BUSY;
 	return strcmp(fact_value(spared, "why"), "unread") == 0 ? MSG_TRY_STORE_UNREAD
 								: MSG_TRY_NOT_REPLAYED;
 }

@@ -178,7 +178,9 @@ static void client_add_exit(const struct findings *f, struct application_client 
 		m = MESSAGE_OF(row->message, m);
 	p = client_add_problem(c, row->kind, 0, m);
 	p->is_risk = row->is_risk;
-	p->is_outside_kafka = row->is_outside_kafka;
+	p->is_outside_kafka = row->is_outside_kafka ||
+			      (row->is_risk &&
+			       exit_is_during(f, end, ACTION_FAILS_DATABASE));
 }
 
 /* ---- exits that are not named ---- */

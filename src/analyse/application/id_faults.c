@@ -122,7 +122,23 @@ static const char *stage_topic_before(const struct workload_plan *w, size_t stag
 	return w->arrives[stage].is_unplaced ? path_first_topic(w) : NULL;
 }
 
-/* An id that has waited in an outbox comes to its reader much later: when the topic has grown by it and the earlier ones. */
+/* When the topic had got so many records; NEVER: it has not. */
+static int64_t topic_grown_ns(const struct watch_finding *w, int64_t records)
+{
+	size_t low = 0, high = w->n_growth;
+
+	while (low < high) {
+		size_t middle = low + (high - low) / 2;
+
+		if (w->growth[middle].records + w->records_before < records)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low < w->n_growth ? w->growth[low].at_ns : NEVER;
+}
+
+/* An id that has waited in an outbox comes to its reader much later. Its place in the topic tells when. */
 static struct span request_at_reader(const struct id_lookup *t, struct span under_way,
 				     size_t stage)
 {
@@ -131,20 +147,11 @@ static struct span request_at_reader(const struct id_lookup *t, struct span unde
 		source == FROM_REQUEST
 			? NULL
 			: findings_watch(t->f, t->plan->arrives[source].target, false);
-	size_t low = 0, high = w ? w->n_growth : 0;
+	int64_t there_ns = w ? topic_grown_ns(w, t->passed[source]) : NEVER;
 
-	while (low < high) {
-		size_t middle = low + (high - low) / 2;
-
-		if (w->growth[middle].records + w->records_before < t->passed[source])
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	if (!w || low == w->n_growth ||
-	    w->growth[low].at_ns < under_way.to_ns + ID_IN_CLIENT_NS)
-		return under_way;
-	return (struct span){w->growth[low].at_ns, w->growth[low].at_ns};
+	return there_ns > under_way.to_ns + ID_IN_CLIENT_NS
+		       ? (struct span){there_ns, there_ns}
+		       : under_way;
 }
 
 /* Behind a topic, errors of the reader's work come first, then its end. Of other faults, an earlier one counts however

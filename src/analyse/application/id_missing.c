@@ -253,7 +253,7 @@ static const struct missing_id_rule missing_id_rules[] = {
 	{RULE(id_may_be_in_unread_topic, "documents-mongo-correct, edited"),
 	 FATE_UNKNOWN},
 	{RULE(id_awaits_relay, "design-outbox, edited"), FATE_ON_ITS_WAY},
-	{RULE(id_is_uncommitted_behind_poison, "design-outbox, edited"),
+	{RULE(id_is_uncommitted_behind_poison, "spring-bugs, edited"),
 	 FATE_BEHIND_POISON},
 	{RULE(id_is_uncommitted, "documents-mongo-correct, edited"), FATE_ON_ITS_WAY},
 	{RULE(id_is_beyond_poison_horizon, "streams-bugs"), FATE_BEHIND_POISON},

@@ -3,7 +3,6 @@
 #include "analyse/application/application_times.h"
 #include "analyse/application/arrivals.h"
 #include "analyse/application/durations.h"
-#include "analyse/application/poisoned.h"
 #include "base/mem.h"
 #include "model/kafka/log_cause.h"
 
@@ -32,14 +31,10 @@ static struct span problem_log_time(const struct findings *f,
 				    const struct application_client *c,
 				    const struct client_problem *p)
 {
-	struct span poisoned = {findings_poison_ns(f), f->end_ns + CLIENT_REACTS_NS};
-
 	if ((p->kind == PROBLEM_NEVER_BACK || p->kind == PROBLEM_NO_FAILOVER) &&
 	    span_ns(c->still))
 		return (struct span){c->still.from_ns - PAUSE_ONSET_SLACK_NS,
 				     c->still.to_ns};
-	if (p->kind == PROBLEM_POISON && !client_exit_in(f, c, poisoned))
-		return poisoned;
 	if (p->kind == PROBLEM_SKIPPED || p->kind == PROBLEM_UNCHECKED_SEND ||
 	    p->kind == PROBLEM_UNCHECKED_WRITE)
 		return problem_loss_time(f, p);

@@ -101,6 +101,19 @@ static bool crash_ends_traceback(const struct text_list *l, size_t i)
 	return before < l->len && str_starts(l->items[before], "Traceback");
 }
 
+/* The level of a long line of JSON may be cut off with its end. */
+static bool crash_line_has_trace(const char *line)
+{
+	static const char *const traces[] = {"stack_trace", "error.stack_trace",
+					     "exception",   "exc_info",
+					     "stack",       NULL};
+	char *trace = log_line_field(line, traces);
+	bool has = trace != NULL;
+
+	free(trace);
+	return has;
+}
+
 static bool crash_line_is_error(const struct text_list *l, size_t i)
 {
 	enum line_level level = log_line_level(l->items[i]);
@@ -109,7 +122,16 @@ static bool crash_line_is_error(const struct text_list *l, size_t i)
 		return true;
 	if (level != LINE_HAS_NO_LEVEL)
 		return level == LINE_IS_ERROR;
-	return i + 1 < l->len && str_starts(crash_unindented(l->items[i + 1]), "at ");
+	return crash_line_has_trace(l->items[i]) ||
+	       (i + 1 < l->len && str_starts(crash_unindented(l->items[i + 1]), "at "));
+}
+
+/* Python's. The last trace of a line that was cut off has no exception. */
+static bool crash_line_joins_traces(const char *line)
+{
+	return str_starts(line, "Traceback") ||
+	       str_starts(line, "During handling of the above") ||
+	       str_starts(line, "The above exception was");
 }
 
 /* A last message without a level counts, as that of Go's log.Fatal(). l->len: none. */
@@ -127,7 +149,8 @@ static size_t crash_find_error(const struct text_list *l)
 
 		if (crash_line_is_error(l, i))
 			return i;
-		if (is_go_frame || crash_line_is_farewell(l->items[i]))
+		if (is_go_frame || crash_line_is_farewell(l->items[i]) ||
+		    crash_line_joins_traces(l->items[i]))
 			continue;
 		if (is_last && log_line_level(l->items[i]) == LINE_HAS_NO_LEVEL)
 			return i;
@@ -143,8 +166,7 @@ static size_t crash_python_root(const struct text_list *l, size_t i)
 		size_t link = crash_message_before(l, crash_message_before(l, i));
 
 		if (link == l->len || crash_message_before(l, link) == l->len ||
-		    (!str_starts(l->items[link], "During handling of the above") &&
-		     !str_starts(l->items[link], "The above exception was")))
+		    !crash_line_joins_traces(l->items[link]))
 			break;
 		i = crash_message_before(l, link);
 	}

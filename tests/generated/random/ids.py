@@ -78,6 +78,9 @@ class Ids:
         letters = self.accepted & {seq for seq, _, *place in rows if place in dead}
         self.set_aside = {seq for seq in letters if not self.stages[-1].has(seq)}
         uncommitted = self.accepted & {seq for seq, _, *place in rows if place == [number, UNCOMMITTED]}
+        # In another Kafka, any id may wait.
+        has_other_kafka = any(c["kind"] == "other_kafka" for c in run.replacement.get("changes", []))
+        uncommitted = self.accepted if has_other_kafka else uncommitted
         self.waiting = {seq for seq in uncommitted - self.excused - self.set_aside if any(s.lacks(seq) for s in self.stages)}
 
     def usual_branches(self, run: Recording, rows: list[tuple[int, ...]]) -> list[list[int]]:

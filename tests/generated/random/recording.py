@@ -72,6 +72,7 @@ class Recording:
         self.folder = folder
         run = json.loads((folder / "run.json").read_text(encoding="utf-8"))
         self.plan: Json = run["plan"]
+        self.replacement: Json = run.get("replacement") or {}
         self.workloads: list[Json] = self.plan["workloads"]
         self.nodes: list[Json] = run["topology"]["nodes"]
         self.companions: list[Json] = run["topology"].get("companions", [])

@@ -103,7 +103,8 @@ def own_names(run, described, results):
         names |= {json.loads(line).get(key) for line in path.read_text(encoding="utf-8").splitlines() for key in ("topic", "text")}
     for path in Path(run).glob("events.jsonl"):
         names |= set(re.findall(r'"event":"arrival".*?"text":"([^"]*)', path.read_text(encoding="utf-8")))
-    for path in Path(run).glob("logs/*.program.log"):
+    services = [Path(run, "logs", f"{x['service']}.log") for x in results.get("programs", []) if x.get("service")]
+    for path in [*Path(run).glob("logs/*.program.log"), *filter(Path.exists, services)]:
         lines = [line.split(" ", 2)[-1].strip() for line in path.read_text(encoding="utf-8", errors="replace").splitlines()]
         names |= set({re.sub(r"\d+", "", line): line for line in reversed(lines) if "Error" in line}.values())
         long_errors = [line for line in lines if len(line) > 2 * QUOTED_END and "error" in line.lower()]

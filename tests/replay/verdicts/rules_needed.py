@@ -235,9 +235,8 @@ def id_awaits_relay(run):
 
 @edit(prevents="K960")
 def id_is_uncommitted_behind_poison(run):
-    last = run.ids(3)[-1:]
-    run.drop_ids(last, 3)
-    run.add_ids(last, UNCOMMITTED)
+    """In spring-bugs, whose reader is stuck on the poison record."""
+    run.add_ids(run.ids(0)[-1:], UNCOMMITTED)
 
 
 # ---- design-dual-write has the stages orders, a topic and invoices. Requests that failed are only in the first. ----

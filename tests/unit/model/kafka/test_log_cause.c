@@ -115,3 +115,15 @@ LOOP_TEST(a_living_process_is_quoted_with_an_error_that_is_new, ARRAY_LEN(new_er
 	ck_assert_pstr_eq(quote, new_errors[_i].quote);
 	free(quote);
 }
+
+TEST(a_line_of_json_whose_level_was_cut_off_is_an_error_by_its_trace)
+{
+	char *quote = log_last_error(
+		"%3|1.2|FAIL|rdkafka#consumer-1| Connection refused\n"
+		"{\"message\": \"stopped\", \"exc_info\": \"Traceback (most recent call last):\\n  File x\\nReadOnlyError: no\\nThe above exception was the cause\\nTraceback (most recent call last):\\n  File\n"
+		"{\"message\": \"bye\", \"level\": \"INFO\"}\n",
+		300);
+
+	ck_assert_str_eq(quote, "stopped; caused by: ReadOnlyError: no");
+	free(quote);
+}
