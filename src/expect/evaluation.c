@@ -274,6 +274,16 @@ struct caveat *evaluation_scope_caveat(const struct evaluation *j)
 	return caveat;
 }
 
+struct caveat *evaluation_user_data_caveat(const struct evaluation *j)
+{
+	struct caveat *caveat = evaluation_scope_caveat(j);
+
+	if (!caveat && j->f->ended_early)
+		return caveat_new(CODE_PHASE_UNFINISHED,
+				  MESSAGE_PLAIN(READ_BACK_MISSING));
+	return caveat;
+}
+
 /* ---- workloads ---- */
 
 static enum operation expectation_operation(const struct expect_plan *x)

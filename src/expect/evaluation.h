@@ -77,6 +77,8 @@ int64_t evaluation_num(const struct evaluation *j, const char *name);
 /* Why nothing that was measured in this scope counts, or NULL: the phase did not begin, was cut
  * off, an action in it or before it failed. Caller frees. */
 struct caveat *evaluation_scope_caveat(const struct evaluation *j);
+/* The same for what the last look at the user's topics and groups can still find. */
+struct caveat *evaluation_user_data_caveat(const struct evaluation *j);
 
 /* The first action of this phase without a confirmed effect, or NULL. Caller frees. */
 struct caveat *evaluation_actions_caveat(const struct evaluation *j, size_t phase);

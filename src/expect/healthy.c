@@ -50,7 +50,7 @@ static struct caveat *healthy_doubt(const struct evaluation *j, int64_t limit_ns
 	struct ailment blind = ailment_of(&lasting, SYMPTOM_NO_METADATA);
 	struct ailment gone = ailment_of(&open, SYMPTOM_GONE);
 	struct message left = ailments_text(&open, WEIGHT_DOUBT);
-	struct caveat *doubt = evaluation_scope_caveat(j);
+	struct caveat *doubt = evaluation_user_data_caveat(j);
 
 	if (!doubt && left.en)
 		doubt = caveat_new(CODE_NOT_RECOVERED_YET, MESSAGE(HEALTH_NOT_YET, left));

@@ -37,7 +37,7 @@ static struct caveat *skipped_unread_caveat(const struct workload_plan *w,
 
 static struct caveat *skipped_caveat(const struct evaluation *j)
 {
-	struct caveat *caveat = evaluation_scope_caveat(j);
+	struct caveat *caveat = evaluation_user_data_caveat(j);
 	uint64_t due = 0;
 
 	if (!caveat && !evaluation_has(j, "workload"))

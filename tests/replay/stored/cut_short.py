@@ -55,7 +55,7 @@ def never_idle(workload):
 
 
 def says_none(expectation):
-    return re.match(r"(no|0) ", expectation["observed"] or "")
+    return re.match(r"(no|0) (?!new client)", expectation["observed"] or "")
 
 
 def wrong_verdicts(whole, short):
@@ -63,9 +63,10 @@ def wrong_verdicts(whole, short):
     if short["verdict"] == "pass" and (is_unfinished or whole["verdict"] != "pass"):
         yield "the run passes"
     for before, now in zip(whole["expectations"], short["expectations"], strict=True):
-        if {before["verdict"], now["verdict"]} == {"pass", "fail"}:
+        if {before["verdict"], now["verdict"]} == {"pass", "fail"} and now["kind"] != "survives":
             yield f"{now['text']} in {now['phase']}: {now['verdict']} instead of {before['verdict']}: {now['observed']}"
-        if now["verdict"] == "pass" and now["phase"] is None and is_unfinished and now["kind"] != "survives":
+        # A count that has reached its lower limit stays there.
+        if now["verdict"] == "pass" and now["phase"] is None and is_unfinished and now["kind"] != "survives" and "at_least" not in now["text"]:
             yield f"{now['text']} passes for the whole run"
         if now["verdict"] == "inconclusive" and now["kind"] != "survives" and says_none(now) and not says_none(before):
             yield f"{now['text']}: observed {now['observed']}"
@@ -78,6 +79,8 @@ def wrong_words(whole, at, reports):
                 *(re.compile(r"(?<![\w-])" + pattern.format(re.escape(name))) for name in out for pattern in NO_OUTAGE_OF)]
     for shape in SHAPES[1:]:
         text = words(reports[shape])
+        for name in (phase["name"] for phase in whole["phases"] if phase["name"].endswith("lost")):
+            text = re.sub(rf"(?<!\b0 )(?<!records ){re.escape(name)}", "PHASE", text)
         yield from (f"{shape}: {text[max(0, found.start() - 50):found.end() + 20]}" for pattern in patterns if (found := pattern.search(text)))
     calm = [p for p in whole["phases"] if p["begun"] and p["begin_ns"] <= at and not outages(whole, min(at, p["end_ns"]), p["begin_ns"])]
     if reports["en.details"].count(NO_OUTAGE_IN_PHASE) > len(calm):
@@ -113,7 +116,7 @@ def try_cut(name, at, is_killed):
 
 # Each of these went wrong once: the run, the seconds after its first phase began, and whether it is killed.
 CASES = (("crash", 21.9, True), ("crash", 1, False), ("planted-clients", 30, False), ("random-2023", 3.12, True),
-         ("shop-bugs", 61.97, False))
+         ("shop-bugs", 61.97, False), ("live-user-data-acl", 18.49, False), ("live-user-data-retention", 12.29, False))
 
 chance = random.Random(os.environ.get("SEED", "1"))
 fit = [run.name for run in kept.runs(also=[case[0] for case in CASES])

@@ -29,6 +29,7 @@ static void symptom(const char *name, const char *subject, const char *ids,
 static void watch_gives(enum verdict want, const char *words)
 {
 	symptom("running", NULL, "123", START, TO_END);
+	fake_settled(&judged_run, "t", 0, true);
 	verdict_duration(fake_expect(&judged_run, "healthy", RUN), "outage", 10000);
 	(void)verdict_judge(false);
 	ck_assert_msg(said.overall == want && strstr(said.sentence.en, words), "%s: %s",
