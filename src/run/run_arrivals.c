@@ -58,7 +58,7 @@ int running_sent_requests(struct running_scenario *r, size_t workload,
 	int rc;
 
 	*out = (struct sent_requests){
-		.series = {plan->id_form, r->header.run_id, workload}};
+		.series = {plan->id_form, r->header.run_id, workload, 0}};
 	record_flush(r->record);
 	if (run_open(&recorded, r->opts->dir, e) < 0)
 		return -1;

@@ -5,6 +5,7 @@
 #include "arrival/stage_roles.h"
 #include "base/log.h"
 #include "base/secret.h"
+#include "base/str.h"
 #include "model/plan/path.h"
 #include "model/plan/program.h"
 

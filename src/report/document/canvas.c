@@ -165,7 +165,7 @@ void canvas_backdrop(const struct canvas *c)
 				canvas_clamp(c, canvas_seconds(c, f->phases[i].end_ns)));
 	}
 	for (size_t i = 0; i < f->n_actions; i++) {
-		double s = canvas_seconds(c, f->actions[i].requested_ns);
+		double s = canvas_seconds(c, ns_max(f->actions[i].requested_ns, 0));
 
 		if (canvas_shows_action(f, &f->actions[i]))
 			canvas_write(

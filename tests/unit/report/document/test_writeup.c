@@ -59,7 +59,7 @@ static unsigned values_of(const char *template)
 	unsigned set = 0;
 
 	for (const char *p = strchr(template, '{'); p; p = strchr(p + 1, '{'))
-		set |= 1U << (unsigned)(p[1] - '0');
+		set |= p[1] >= '0' && p[1] <= '9' ? 1U << (unsigned)(p[1] - '0') : 0;
 	return set;
 }
 
