@@ -156,7 +156,7 @@ $(KAFKAOBJ): $(RDKAFKA:%=%/libs)
 # gets -Og, which compiles in half the time.
 objects_in = $(call obj,$(filter $(foreach d,$(1),src/$(d)/%),$(SRC)))
 HOTOBJ  := $(call objects_in,base capture kafka/protocol model/run record analyse/common analyse/workloads predict/simulation predict/what_if)
-COLDOBJ := $(call objects_in,admin advice cli cluster compose docker expect external fault help kafka/oauth kafka/security messages nodes \
+COLDOBJ := $(call objects_in,admin advice cli cluster compose connect docker expect external fault help kafka/oauth kafka/security messages nodes \
              run scenario selector stores)
 level    = $(if $(filter $@,$(COLDOBJ)),-Og,$(if $(filter $@,$(HOTOBJ))$(filter tests/bench/%,$<),-O2,-O1))
 levelled = $(patsubst -O2,$(level),$(CFLAGS_ALL))
@@ -419,6 +419,7 @@ install: $(PROGRAM)                     ## install under PREFIX (default /usr/lo
 	$(Q)install -m644 compose/*.yaml $(SHARE)/compose/
 	$(Q)install -m644 compose/shop/compose.yaml compose/shop/Shop.* $(SHARE)/compose/shop/
 	$(Q)cp -R compose/image/. $(SHARE)/compose/image/
+	$(Q)cp -R compose/connect $(SHARE)/compose/ && rm -rf $(SHARE)/compose/connect/target
 	$(Q)install -m755 compose/host/*.sh $(SHARE)/compose/host/
 	$(Q)set -e; for licences in $(RDKAFKA:%=%/LICENSES.txt); do \
 	  if [ -e $$licences ]; then install -m644 $$licences $(SHARE)/; fi; done

@@ -1,51 +1,12 @@
-/* advice.c - the kinds of advice, and which of them apply to each failed expectation. */
-#include "advice/evidence.h"
+/* advice.c - which search follows each failed expectation. */
+#include "advice/fixes.h"
 
-#include "analyse/application/subject.h"
+#include "analyse/application/connectors.h"
 #include "base/mem.h"
 #include "model/kafka/image_maker.h"
 #include "model/run/health.h"
 
 /* clang-format off */
-const struct advice_row advice_rows[ADVICE_KINDS] = {
-	[ADVICE_BROKER_SESSION] = {"broker-session", ADVICE_OF_NODES, "broker.session.timeout.ms",
-		"no leader|dead node in the ISR|coordinator gone|broker exited|outage",
-		"a broker crashed, froze or was cut off from the controller"},
-	[ADVICE_CONTROLLER_ELECTION] = {"controller-election", ADVICE_OF_NODES, "controller.quorum.fetch.timeout.ms",
-		"no quorum|quorum",
-		"the active controller failed and a majority of the voters is left"},
-	[ADVICE_REPLICA_LAG] = {"replica-lag", ADVICE_OF_NODES, "replica.lag.time.max.ms",
-		"follower cut off|leader cut off|slowed by the fault|outage",
-		"a replica stops copying, but its broker still reaches the controller"},
-	[ADVICE_MEMBER_SESSION] = {"member-session", ADVICE_OF_WORKLOAD, "session.timeout.ms",
-		"rebalance",
-		"a member of the consumer group was killed"},
-	[ADVICE_TRANSACTION_TIMEOUT] = {"transaction-timeout", ADVICE_OF_WORKLOAD, "transaction.timeout.ms",
-		"open transaction",
-		"a producer hangs or dies within a transaction"},
-	[ADVICE_LOWER_MIN_ISR] = {"lower-min-isr", ADVICE_OF_TOPIC, "min.insync.replicas",
-		"below min ISR",
-		"a leader is left"},
-	[ADVICE_REPLICAS_TO_SERVE] = {"replicas-to-serve", ADVICE_OF_TOPIC, "replication.factor",
-		"no leader",
-		"the partition has only one replica"},
-	[ADVICE_REPLICAS_TO_KEEP] = {"replicas-to-keep", ADVICE_OF_TOPIC, "replication.factor",
-		"lost",
-		"the log of the only replica was damaged"},
-	[ADVICE_ACKS] = {"acks", ADVICE_OF_WORKLOAD, "acks",
-		"lost",
-		"the leader changed before the records were copied"},
-	[ADVICE_RAISE_MIN_ISR] = {"raise-min-isr", ADVICE_OF_TOPIC, "min.insync.replicas",
-		"lost",
-		"the leader was alone in the ISR"},
-	[ADVICE_CLEAN_ELECTIONS] = {"clean-elections", ADVICE_OF_TOPIC, "unclean.leader.election.enable",
-		"lost",
-		"a replica became the leader that was not in sync"},
-	[ADVICE_IDEMPOTENCE] = {"idempotence", ADVICE_OF_WORKLOAD, "enable.idempotence",
-		"duplicated|reordered",
-		"the producer sent records again"},
-};
-
 /* What is looked for after an expectation failed, and where to look if nothing is found. */
 static const struct advice_lookup {
 	void (*search)(struct advice_search *s);
@@ -59,11 +20,11 @@ static const struct advice_lookup {
 	[SEARCH_GROUPS] = {advise_on_groups, MSG_LOOK_AT_REPORT},
 	[SEARCH_STALLS] = {advise_on_stalls, MSG_LOOK_AT_PROGRAMS},
 	[SEARCH_QUORUM] = {advise_on_quorum, MSG_LOOK_AT_CONTROLLERS},
-	[SEARCH_ELECTIONS] = {advise_on_elections, MSG_LOOK_AT_CONTROLLERS},
+	[SEARCH_ELECTIONS] = {advise_on_cluster, MSG_LOOK_AT_CONTROLLERS},
 	[SEARCH_CONTROLLERS] = {NULL, MSG_LOOK_AT_CONTROLLERS},
 	[SEARCH_REPLICAS] = {advise_on_replica_states, MSG_LOOK_AT_PARTITIONS},
 	[SEARCH_LEADERS] = {advise_on_leaders, MSG_LOOK_AT_PARTITIONS},
-	[SEARCH_ISR_CHURN] = {advise_on_isr_churn, MSG_LOOK_AT_PARTITIONS},
+	[SEARCH_ISR_CHURN] = {advise_on_cluster, MSG_LOOK_AT_PARTITIONS},
 	[SEARCH_LOSSES] = {advise_on_losses, MSG_LOOK_AT_RECORDS},
 	[SEARCH_RETRIES] = {advise_on_retries, MSG_LOOK_AT_RECORDS},
 	[SEARCH_SKIPS] = {advise_on_skips, MSG_LOOK_AT_RECORDS},
@@ -80,32 +41,6 @@ const char *advice_scope_name(enum advice_scope s)
 	       : s == ADVICE_OF_TOPIC ? "topic"
 				      : "workload";
 }
-
-static bool advice_has_term(const struct advice_row *row, const char *term)
-{
-	for (const char *at = row->terms; *at; at += *at == '|') {
-		size_t len = strcspn(at, "|");
-
-		if (len == strlen(term) && strncmp(at, term, len) == 0)
-			return true;
-		at += len;
-	}
-	return false;
-}
-
-char *advice_for_term(const char *term)
-{
-	struct strbuf text = STRBUF_INIT;
-
-	for (const struct advice_row *r = advice_rows; r < advice_rows + ADVICE_KINDS;
-	     r++)
-		if (advice_has_term(r, term))
-			strbuf_addf(&text, "%s%s of the %s, if %s", text.len ? "; " : "",
-				    r->setting, advice_scope_name(r->scope), r->when);
-	return text.len ? strbuf_detach(&text) : NULL;
-}
-
-/* ---- of an expectation, and of a run ---- */
 
 static const struct advice_lookup *advice_lookup_of(const struct expect_plan *x)
 {
@@ -163,25 +98,6 @@ const struct scheduled_load *advice_load(const struct advice_search *s, size_t w
 	return s->x->phase < 0 ? &w->run : &w->phases[s->x->phase];
 }
 
-/* The cause is in the application's code, so no setting is named. */
-static void advise_on_ids(struct advice_search *s)
-{
-	const char *name = params_text(&s->x->params, "workload", NULL);
-	uint64_t allowed = (uint64_t)params_num(&s->x->params, "at_most", INT64_MAX);
-	bool is_lost = expect_counts(s->x) == ANOMALY_LOST;
-
-	if (!expect_is(s->x, EXPECT_OF_USERS_RECORDS))
-		return;
-	for (struct subject of = {0}; subject_next_of(s->f, SOURCE_IDS, &of);) {
-		if (subject_is_named(s->f, &of, name) &&
-		    subject_damaged(s->f, &of,
-				    is_lost ? DAMAGE_LOST : DAMAGE_DUPLICATED) > allowed)
-			advise_in_words(s,
-					is_lost ? MESSAGE_PLAIN(ARRIVAL_NEXT_LOST)
-						: MESSAGE_PLAIN(ARRIVAL_NEXT_DUPLICATED));
-	}
-}
-
 static bool advise_on_lost_voter(struct advice_search *s)
 {
 	const struct ids *lost = &changes_voters_at(&s->f->changes,
@@ -191,9 +107,9 @@ static bool advise_on_lost_voter(struct advice_search *s)
 							  lost->id[0])
 					 : NULL;
 
-	if (n)
-		advise_in_words(s, MESSAGE(REMEDY_LOST_VOTER, n->name));
-	return n != NULL;
+	return n && advise_by_rank((struct fix_case){s, FIX_CLUSTER, SEARCH_QUORUM,
+						     .name = n->name},
+				   RANK_PRECEDES, RANK_PRECEDES);
 }
 
 /* Removes advice about the canary topic, which kchaos has deleted. Returns whether there was any. */
@@ -275,5 +191,18 @@ struct next_steps next_steps_of(const struct findings *f, const struct expect_re
 					message_make(lookup->where, NULL)));
 		advise_on_version(&s);
 	}
+	return s.found;
+}
+
+struct next_steps next_steps_of_problem(const struct findings *f,
+					const struct application_client *c,
+					const struct client_problem *p)
+{
+	struct advice_search s = {
+		.f = f, .plan = &f->run->header.plan, .scope = {f->begin_ns, f->end_ns}};
+
+	(void)advise((struct fix_case){&s, FIX_PROBLEM, (int)p->kind,
+				       c->connector ? c->connector->name : "NAME",
+				       .application = c, .problem = p});
 	return s.found;
 }

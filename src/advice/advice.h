@@ -9,41 +9,12 @@
 #ifndef ADVICE_ADVICE_H
 #define ADVICE_ADVICE_H
 
+#include "analyse/application/application.h"
 #include "expect/verdict.h"
-
-enum advice_kind {
-	ADVICE_BROKER_SESSION,
-	ADVICE_CONTROLLER_ELECTION,
-	ADVICE_REPLICA_LAG,
-	ADVICE_MEMBER_SESSION,
-	ADVICE_TRANSACTION_TIMEOUT,
-	ADVICE_LOWER_MIN_ISR,
-	ADVICE_REPLICAS_TO_SERVE,
-	ADVICE_REPLICAS_TO_KEEP,
-	ADVICE_ACKS,
-	ADVICE_RAISE_MIN_ISR,
-	ADVICE_CLEAN_ELECTIONS,
-	ADVICE_IDEMPOTENCE,
-	ADVICE_KINDS,
-	/* All other fixes, and hints. */
-	ADVICE_NONE = ADVICE_KINDS,
-};
 
 /* Whose setting it is. */
 enum advice_scope { ADVICE_OF_NODES, ADVICE_OF_TOPIC, ADVICE_OF_WORKLOAD };
 const char *advice_scope_name(enum advice_scope s);
-
-struct advice_row {
-	/* in results.json */
-	const char *name;
-	enum advice_scope scope;
-	const char *setting;
-	/* For `kchaos explain`: the words that it belongs to, such as reasons of outages, with '|'
-	 * between them, and when it applies. */
-	const char *terms;
-	const char *when;
-};
-extern const struct advice_row advice_rows[ADVICE_KINDS];
 
 /* Values are written as in Kafka's configuration. `value` "": the run does not show it. */
 struct advised_setting {
@@ -52,7 +23,8 @@ struct advised_setting {
 };
 
 struct next_step {
-	enum advice_kind kind;
+	/* The name of its row in the table of fixes; NULL: it has none. `kind`: the same if `kchaos explain` knows it. */
+	const char *rule, *kind;
 	/* It only says where to look, and is not printed as a fix. */
 	bool is_hint;
 	/* of its changes */
@@ -66,7 +38,10 @@ struct next_step {
 	struct text_list sets;
 	/* How long the wait would be by the rules; -1: it is not about a time. */
 	int64_t least_ns, most_ns;
+	/* with its cost */
 	struct message text;
+	/* none: it has none */
+	struct message cost;
 };
 
 /* "Fix: ..." or "Hint: ..." */
@@ -79,6 +54,11 @@ struct next_steps {
 
 /* For one expectation; none unless it failed. */
 struct next_steps next_steps_of(const struct findings *f, const struct expect_result *j);
+
+/* For a problem of the user's application, in the words of its library. */
+struct next_steps next_steps_of_problem(const struct findings *f,
+					const struct application_client *c,
+					const struct client_problem *p);
 
 /* Takes the step, and drops it if the list has one about the same setting. */
 void next_steps_add(struct next_steps *all, struct next_step step);

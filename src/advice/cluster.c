@@ -1,36 +1,37 @@
-/* cluster.c - next steps for the state of the cluster itself: nodes that exit, replicas, and the quorum. */
-#include "advice/evidence.h"
-#include "analyse/common/partition_history.h"
-#include "base/mem.h"
-#include "base/system_text.h"
+/* cluster.c - looks at the state of the cluster itself: nodes that exit, replicas, and the health of an external one. */
+#include "advice/fixes.h"
 
-/* By what Kafka or Java has logged: an error of the system, or else these words. */
-static const struct {
-	enum system_error error;
-	enum msg_id remedy;
-	const char *words;
-} exit_remedies[] = {
-	{SYSTEM_NO_SPACE, MSG_REMEDY_DISK_FULL, NULL},
-	{SYSTEM_OVER_QUOTA, MSG_REMEDY_DISK_FULL, NULL},
-	{SYSTEM_NO_ERROR, MSG_REMEDY_HEAP, "Java heap space"},
-	{SYSTEM_TOO_MANY_FILES, MSG_REMEDY_OPEN_FILES, NULL},
-	{SYSTEM_READ_ONLY, MSG_REMEDY_BAD_DISK, NULL},
-	{SYSTEM_IO_ERROR, MSG_REMEDY_BAD_DISK, NULL},
-	{SYSTEM_DENIED, MSG_REMEDY_BAD_DISK, "AccessDeniedException"},
-	{SYSTEM_NO_ERROR, MSG_REMEDY_BAD_DISK, "all log dirs"},
-	{SYSTEM_NO_ERROR, MSG_REMEDY_REGISTRATION,
-	 "unable to register with the controller"},
-};
+#include "base/str.h"
+#include "model/run/watched.h"
 
-static struct message remedy_for_exit(const struct exit_finding *x, const char *name)
+enum node_condition advice_node_state(const struct findings *f, int32_t id, int64_t at_ns)
 {
-	if (x->out_of_memory)
-		return remedy_of(MSG_REMEDY_MEMORY_LIMIT, name);
-	for (size_t i = 0; x->cause && i < ARRAY_LEN(exit_remedies); i++)
-		if (system_error_in(x->cause, exit_remedies[i].error) ||
-		    (exit_remedies[i].words && strstr(x->cause, exit_remedies[i].words)))
-			return remedy_of(exit_remedies[i].remedy, name);
-	return MESSAGE_NONE;
+	size_t node = topology_index(&f->run->header.topology, id);
+
+	for (size_t i = 0; i < f->n_node_spans; i++) {
+		const struct node_span *x = &f->node_spans[i];
+
+		if (x->node == node && x->from_ns < at_ns && x->to_ns >= at_ns)
+			return x->state;
+	}
+	return NODE_UNKNOWN;
+}
+
+bool node_condition_is_down(enum node_condition state)
+{
+	return state == NODE_STOPPED || state == NODE_PAUSED || state == NODE_HIT;
+}
+
+size_t advice_nodes_down(const struct advice_search *s, unsigned role)
+{
+	const struct topology *t = &s->f->run->header.topology;
+	size_t down = 0;
+
+	for (size_t i = 0; i < t->len; i++)
+		down += t->nodes[i].roles & role &&
+			node_condition_is_down(
+				advice_node_state(s->f, t->nodes[i].id, s->scope.to_ns));
+	return down;
 }
 
 void advise_on_exits(struct advice_search *s)
@@ -42,52 +43,28 @@ void advise_on_exits(struct advice_search *s)
 						      s->f->exits[i].node);
 
 		if (n && expectation_counts_exit(s->f, s->x, &s->f->exits[i]))
-			advise_in_words(s, remedy_for_exit(&s->f->exits[i], n->name));
+			(void)advise((struct fix_case){s, FIX_EXIT, .name = n->name,
+						       .exit = &s->f->exits[i]});
 	}
-}
-
-/* At the end of the scope. */
-static enum node_condition advice_node_state(const struct advice_search *s, int32_t id)
-{
-	size_t node = topology_index(&s->f->run->header.topology, id);
-
-	for (size_t i = 0; i < s->f->n_node_spans; i++) {
-		const struct node_span *x = &s->f->node_spans[i];
-
-		if (x->node == node && x->from_ns < s->scope.to_ns &&
-		    x->to_ns >= s->scope.to_ns)
-			return x->state;
-	}
-	return NODE_UNKNOWN;
-}
-
-static bool state_is_down(enum node_condition state)
-{
-	return state == NODE_STOPPED || state == NODE_PAUSED || state == NODE_HIT;
 }
 
 static void advise_on_partition(struct advice_search *s, const char *topic,
 				const struct partition_step *p)
 {
-	if (p->leader < 0 && p->replicas.len == 1) {
-		advise_replicas(s, ADVICE_REPLICAS_TO_SERVE, topic);
-		return;
-	}
 	if (p->leader < 0)
-		advise_on_no_leader(s, topic);
+		(void)advise((struct fix_case){s, FIX_LEADERLESS, .name = topic,
+					       .topic = topic, .state = p});
 	for (size_t i = 0;
 	     i < p->replicas.len && !s->found.len && !expect_is(s->x, EXPECT_OF_LEADERS);
 	     i++) {
 		int32_t id = p->replicas.id[i];
 		const char *name = topology_name(&s->f->run->header.topology, id);
-		enum node_condition state = advice_node_state(s, id);
 
-		if (name && !ids_has(&p->isr, id) &&
-		    (state == NODE_UP || state_is_down(state)))
-			advise_in_words(s, remedy_of(state == NODE_UP
-							     ? MSG_REMEDY_REPLICA_BEHIND
-							     : MSG_REMEDY_REPLICA_DOWN,
-						     name));
+		if (name && !ids_has(&p->isr, id))
+			(void)advise((struct fix_case){
+				s, FIX_REPLICA,
+				(int)advice_node_state(s->f, id, s->scope.to_ns),
+				.name = name});
 	}
 }
 
@@ -110,33 +87,50 @@ void advise_on_replica_states(struct advice_search *s)
 	}
 }
 
-size_t advice_nodes_down(const struct advice_search *s, unsigned role)
+void advise_on_cluster(struct advice_search *s)
 {
-	const struct topology *t = &s->f->run->header.topology;
-	size_t down = 0;
-
-	for (size_t i = 0; i < t->len; i++)
-		down += t->nodes[i].roles & role &&
-			state_is_down(advice_node_state(s, t->nodes[i].id));
-	return down;
+	(void)advise(
+		(struct fix_case){.search = s,
+				  .subject = FIX_CLUSTER,
+				  .cause = (int)expect_row_find(s->x->kind)->advice});
 }
 
-void advise_on_majority(struct advice_search *s)
+void advise_on_leaders(struct advice_search *s)
 {
-	if (advice_nodes_down(s, ROLE_CONTROLLER) >
-	    quorum_minority(topology_voters(&s->f->run->header.topology)))
-		advise_in_words(s, MESSAGE_PLAIN(USUAL_NO_QUORUM));
+	if (str_is(params_text(&s->x->params, "are", ""), "preferred"))
+		advise_on_cluster(s);
+	else
+		advise_on_replica_states(s);
 }
 
-/* No setting keeps a controller active whose process ends. */
-void advise_on_elections(struct advice_search *s)
-{
-	const struct topology *t = &s->f->run->header.topology;
+/* ---- an external cluster ---- */
 
-	for (size_t i = 0; i < s->f->n_node_spans; i++)
-		if (s->f->node_spans[i].state == NODE_STOPPED &&
-		    t->nodes[s->f->node_spans[i].node].roles & ROLE_CONTROLLER)
-			return;
-	if (s->f->exits_observed && !params_get(&s->x->params, "at_least"))
-		advise_in_words(s, MESSAGE_PLAIN(REMEDY_ELECTIONS));
+void advise_on_health(struct advice_search *s)
+{
+	struct ailment a = health_failure(s->f, health_limit_ns(&s->x->params));
+
+	if (a.longest)
+		(void)advise((struct fix_case){s, FIX_HEALTH, (int)a.longest->symptom,
+					       .ailment = &a});
+	ailment_release(&a);
+}
+
+bool advise_on_user_data(struct advice_search *s, const struct expect_result *j)
+{
+	struct entry_sum sum = entries_judged_by(s->f, s->x);
+	const char *subject;
+	char *name;
+
+	/* With a limit of time, `healthy` has failed by an outage. */
+	if (!sum.worst || (expect_is(s->x, EXPECT_OF_HEALTH) && j->limit > 0))
+		return false;
+	subject = sum.worst->group && sum.worst->kind != ENTRY_DELETED_UNREAD
+			  ? sum.worst->group
+			  : sum.worst->topic;
+	name = watched_shown_name(subject ? subject : "");
+	(void)advise((struct fix_case){s, FIX_DATA, (int)sum.worst->kind, name,
+				       .entry = sum.worst});
+	free(name);
+	return expect_is(s->x, EXPECT_OF_HEALTH) ||
+	       (uint64_t)j->value == entries_count(s->f, expect_counts(s->x));
 }

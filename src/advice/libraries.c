@@ -2,21 +2,6 @@
 #include "base/str.h"
 #include "model/run/client_habits.h"
 
-/* Code and settings, which are the same in each language. Each has cured a program, in cures.sh or frameworks.sh of
- * tests/live/application. NULL: the general sentence is used. */
-struct library_words {
-	const char *acks, *idempotence;
-	/* how the result of a send is learnt */
-	const char *result;
-	const char *commit;
-	/* how errors reach the application, and those that end a consumer */
-	const char *errors, *consumer_errors;
-	const char *bootstrap;
-	/* how failed work is tried again, and how a record that cannot be parsed is passed over */
-	const char *skipped, *poison;
-	const char *exactly_once;
-};
-
 static const struct library_words library_words[CLIENT_FAMILIES] = {
 	[FAMILY_UNKNOWN] = {.acks = "acks=all",
 			    .idempotence = "enable.idempotence=true",
@@ -89,6 +74,15 @@ static const struct library_words streams_words = {
 		"(Kafka Streams 3: default.deserialization.exception.handler)",
 	.exactly_once = "processing.guarantee=exactly_once_v2"};
 
+/* Settings of a connector. Connect turns idempotence off by default. */
+static const struct library_words connect_words = {
+	.acks = "producer.override.acks=all",
+	.idempotence = "producer.override.enable.idempotence=true",
+	.commit = "SinkTask.preCommit()",
+	.bootstrap = "bootstrap.servers",
+	.skipped = "errors.tolerance=none, or errors.deadletterqueue.topic.name",
+	.poison = "errors.tolerance=all, errors.deadletterqueue.topic.name"};
+
 #define NESTJS_OPTIONS                                            \
 	.acks = "options: {send: {acks: -1}}",                    \
 	.idempotence = "options: {producer: {idempotent: true}}", \
@@ -138,9 +132,13 @@ static bool client_id_ends(const struct captured_client *c, const char *end)
 	return c && c->client_id && str_ends(c->client_id, end);
 }
 
-static const struct library_words *library_words_of(const struct captured_client *c,
-						    enum framework framework)
+const struct library_words *library_words_of(const struct application_client *client)
 {
+	const struct captured_client *c = client->seen;
+	enum framework framework = client->framework;
+
+	if (c && client_id_task(c->client_id))
+		return &connect_words;
 	if (c && client_id_is_streams(c->client_id))
 		return &streams_words;
 	if (framework == FRAMEWORK_NESTJS && client_id_ends(c, "-server"))
@@ -154,152 +152,4 @@ static const struct library_words *library_words_of(const struct captured_client
 	return c->library && strstr(c->library, "python")
 		       ? &confluent_python_words
 		       : &library_words[FAMILY_UNKNOWN];
-}
-
-/* KafkaJS sends a record without a key again to another partition, with the old sequence number. And it gives the
- * number of a failed request to the next one, whose record a broker then drops as a repetition. */
-static struct message kafkajs_needs_keys(void)
-{
-	return message_pair(
-		"give each record a key, and repeat a failed send() before the next one begins",
-		"дайте каждой записи ключ и повторяйте неудавшийся send() до начала следующего");
-}
-
-/* One refused record ends an idempotent producer: kafka-python calls it fatal, and aiokafka leaves a gap in its
- * sequence numbers. */
-static struct message python_needs_new_producer(void)
-{
-	return message_pair("create a new producer after a failed send",
-			    "после неудачной отправки создавайте новый продюсер");
-}
-
-static bool python_producer_was_refused(const struct captured_client *c)
-{
-	return c && c->is_idempotent &&
-	       (c->family == FAMILY_AIOKAFKA || c->family == FAMILY_KAFKA_PYTHON) &&
-	       client_was_refused(c);
-}
-
-static struct message library_idempotence(enum client_family family, const char *words)
-{
-	struct message m;
-
-	if (family == FAMILY_KAFKA_GO)
-		return MESSAGE(APP_CHANGE_NO_IDEMPOTENCE, "kafka-go",
-			       MESSAGE_PLAIN(APP_CHANGE_KEYS));
-	if (family == FAMILY_FRANZ_GO)
-		return MESSAGE(APP_CHANGE_REMOVE, "kgo.DisableIdempotentWrite()");
-	m = MESSAGE(APP_CHANGE_SET, words);
-	if (family == FAMILY_UNKNOWN)
-		return MESSAGE(APP_CHANGE_IF_SUPPORTED, m,
-			       MESSAGE_PLAIN(APP_CHANGE_KEYS));
-	if (family == FAMILY_KAFKAJS)
-		message_append(&m, "; ", kafkajs_needs_keys());
-	if (family == FAMILY_AIOKAFKA || family == FAMILY_KAFKA_PYTHON)
-		message_append(&m, "; ", python_needs_new_producer());
-	return m;
-}
-
-static struct message library_phrase(enum msg_id with, const char *words,
-				     enum msg_id without)
-{
-	if (!words)
-		return message_make(without, NULL);
-	if (*words == '\n') { /* code on a line of its own */
-		struct message m = message_make(without, NULL);
-
-		message_append(&m, ":", message_text(words));
-		return m;
-	}
-	return MESSAGE_OF(with, words);
-}
-
-/* The general sentence, and the library's words after it if it has some. */
-static struct message library_example(enum msg_id general, const char *words)
-{
-	struct message m = message_make(general, NULL);
-
-	if (words)
-		message_append(&m, ": ", message_text(words));
-	return m;
-}
-
-static struct message library_usual_advice(const struct application_client *c,
-					   const struct client_problem *p)
-{
-	enum client_family family = c->seen ? c->seen->family : FAMILY_UNKNOWN;
-	const struct library_words *w = library_words_of(c->seen, c->framework);
-	const char *errors = c->seen && c->seen->produces ? w->errors
-							  : w->consumer_errors;
-
-	switch (p->kind) {
-	case PROBLEM_CRASH:
-		return library_phrase(MSG_APP_CHANGE_CATCH, errors,
-				      MSG_APP_CHANGE_CATCH_ANY);
-	case PROBLEM_EXIT: break;
-	case PROBLEM_NO_FAILOVER: return MESSAGE_PLAIN(APP_CHANGE_FAILOVER);
-	case PROBLEM_DUAL_WRITE: return MESSAGE_PLAIN(APP_CHANGE_OUTBOX);
-	case PROBLEM_OUT_OF_ORDER: return MESSAGE_PLAIN(APP_CHANGE_ORDER);
-	case PROBLEM_NOT_IDEMPOTENT: return MESSAGE_PLAIN(APP_CHANGE_INBOX);
-	case PROBLEM_IGNORES_SIGTERM: return MESSAGE_PLAIN(DEPLOY_FIX_SIGNAL);
-	case PROBLEM_WIPED: return MESSAGE_PLAIN(APP_CHANGE_KEEP_DATA);
-	case PROBLEM_COPIES: return MESSAGE_PLAIN(APP_CHANGE_SEND_ONCE);
-	case PROBLEM_UNCHECKED_WRITE: return MESSAGE_PLAIN(APP_CHANGE_PASS_ERROR);
-	case PROBLEM_SKIPPED: return library_example(MSG_APP_CHANGE_RETRY, w->skipped);
-	case PROBLEM_POISON: return library_example(MSG_APP_CHANGE_SET_ASIDE, w->poison);
-	case PROBLEM_NEVER_BACK:
-		return library_phrase(MSG_APP_CHANGE_GO_ON,
-				      c->seen && c->seen->fetches ? w->consumer_errors
-								  : errors,
-				      MSG_APP_CHANGE_GO_ON_ANY);
-	case PROBLEM_ONE_BOOTSTRAP: return MESSAGE(APP_CHANGE_BOOTSTRAP, w->bootstrap);
-	case PROBLEM_UNCHECKED_SEND:
-		return library_phrase(MSG_APP_CHANGE_WAIT, w->result,
-				      MSG_APP_CHANGE_WAIT_ANY);
-	case PROBLEM_ACKS: return MESSAGE(APP_CHANGE_SET, w->acks);
-	case PROBLEM_REPLICAS: return MESSAGE_PLAIN(APP_CHANGE_REPLICAS);
-	case PROBLEM_RETRIES: return library_idempotence(family, w->idempotence);
-	case PROBLEM_RESENT: return MESSAGE_PLAIN(APP_CHANGE_KEYS);
-	case PROBLEM_EARLY_COMMIT:
-		return library_example(MSG_APP_CHANGE_COMMIT, w->commit);
-	case PROBLEM_REPROCESSED:
-		return w->exactly_once && !p->is_outside_kafka
-			       ? MESSAGE(APP_CHANGE_SET, w->exactly_once)
-			       : MESSAGE_PLAIN(APP_CHANGE_UPSERT);
-	}
-	return MESSAGE_NONE;
-}
-
-static bool problem_is_failed_task(const struct application_client *c,
-				   const struct client_problem *p)
-{
-	return p->kind == PROBLEM_NEVER_BACK && p->log_line.en && c->seen &&
-	       client_id_is_connect_task(c->seen->client_id);
-}
-
-struct message library_advice(const struct application_client *c,
-			      const struct client_problem *p)
-{
-	if (c->seen && c->seen->family == FAMILY_KAFKAJS && c->seen->is_idempotent &&
-	    p->kind == PROBLEM_REPLICAS)
-		return kafkajs_needs_keys();
-	if (p->is_unexplained)
-		return MESSAGE_PLAIN(APP_CHANGE_LOG_IDS);
-	if (problem_is_failed_task(c, p))
-		return MESSAGE_PLAIN(APP_CHANGE_TASK);
-	if (p->kind == PROBLEM_NEVER_BACK && python_producer_was_refused(c->seen))
-		return python_needs_new_producer();
-	if (p->kind == PROBLEM_CRASH && p->is_outside_kafka)
-		return c->seen && c->seen->fetches ? MESSAGE_PLAIN(APP_CHANGE_OWN_ERROR)
-						   : MESSAGE_PLAIN(APP_CHANGE_THIS_ERROR);
-	if (p->in_deployment && p->in_deployment == p->count)
-		return p->kind == PROBLEM_UNCHECKED_SEND
-			       ? MESSAGE_PLAIN(DEPLOY_FIX_WRITER)
-			       : MESSAGE_PLAIN(DEPLOY_FIX_READER);
-	if (p->has_usual_fix && p->kind == PROBLEM_RESENT)
-		return MESSAGE_PLAIN(APP_CHANGE_NOTHING);
-	if (p->has_usual_fix)
-		return p->kind == PROBLEM_SKIPPED ? MESSAGE_PLAIN(APP_CHANGE_ALL_DEAD)
-						  : MESSAGE_PLAIN(APP_CHANGE_PASS_ERROR);
-	return library_usual_advice(c, p);
 }

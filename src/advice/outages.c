@@ -1,7 +1,6 @@
 /* outages.c - what an outage waited for, and which setting ended the wait or made it necessary. */
-#include "advice/evidence.h"
+#include "advice/fixes.h"
 
-#include "analyse/common/missed_stop.h"
 #include "analyse/common/observations.h"
 #include "analyse/common/partition_history.h"
 #include "analyse/workloads/group.h"
@@ -26,10 +25,10 @@ struct failed_outage {
 };
 
 static void advise_wait(struct advice_search *s, const struct failed_outage *o,
-			enum advice_kind kind, const struct workload_plan *whose,
+			enum timeout_id timeout, const struct workload_plan *whose,
 			struct span span)
 {
-	advise_timeout(s, &(struct timed_wait){kind, whose, span, o->ns, o->limit_ns});
+	advise_timeout(s, &(struct timed_wait){timeout, whose, span, o->ns, o->limit_ns});
 }
 
 static bool outage_is_much_of(const struct failed_outage *o, enum reason r)
@@ -109,7 +108,7 @@ static void advise_on_election(struct advice_search *s, const struct failed_outa
 		struct span e = advice_election(s->f, i);
 
 		if (e.to_ns > o->span.from_ns && e.from_ns < o->span.to_ns)
-			advise_wait(s, o, ADVICE_CONTROLLER_ELECTION, NULL, e);
+			advise_wait(s, o, TIMEOUT_CONTROLLER_ELECTION, NULL, e);
 	}
 }
 
@@ -126,11 +125,14 @@ void advise_on_quorum(struct advice_search *s)
 		if (e.to_ns > e.from_ns && e.from_ns < s->scope.to_ns &&
 		    (limit_ns < 0 ? e.to_ns > s->scope.to_ns : late_ns > limit_ns))
 			advise_sole_timeout(
-				s, &(struct timed_wait){ADVICE_CONTROLLER_ELECTION, NULL,
+				s, &(struct timed_wait){TIMEOUT_CONTROLLER_ELECTION, NULL,
 							e, late_ns, limit_ns});
 	}
 	if (!s->found.len)
-		advise_on_majority(s);
+		(void)advise_by_rank((struct fix_case){.search = s,
+						       .subject = FIX_CLUSTER,
+						       .cause = SEARCH_QUORUM},
+				     RANK_USUAL, RANK_DECIDES);
 }
 
 /* ---- a broker fails, or falls behind ---- */
@@ -172,11 +174,11 @@ static void advise_on_isr_change(struct advice_search *s, const struct failed_ou
 	struct span around = {step->at_ns - SAME_CHANGE_NS, step->at_ns + SAME_CHANGE_NS};
 
 	if (advice_fenced_ns(s->f, node, around) != NEVER)
-		advise_wait(s, o, ADVICE_BROKER_SESSION, NULL,
+		advise_wait(s, o, TIMEOUT_BROKER_SESSION, NULL,
 			    advice_session(s->f, wait));
 	else if (step->leader == step[-1].leader && ids_has(&step->replicas, node) &&
 		 !o->w->why.ns[REASON_NO_QUORUM])
-		advise_wait(s, o, ADVICE_REPLICA_LAG, NULL, wait);
+		advise_wait(s, o, TIMEOUT_REPLICA_LAG, NULL, wait);
 }
 
 static void advise_on_isr_changes(struct advice_search *s, const struct failed_outage *o)
@@ -209,33 +211,12 @@ static void advise_on_coordinator(struct advice_search *s, const struct failed_o
 		if (wait.to_ns != NEVER &&
 		    o->w->why.ns[REASON_COORDINATOR_GONE] <=
 			    wait.to_ns - wait.from_ns + SAME_CHANGE_NS)
-			advise_wait(s, o, ADVICE_BROKER_SESSION, NULL,
+			advise_wait(s, o, TIMEOUT_BROKER_SESSION, NULL,
 				    advice_session(s->f, wait));
 	}
 }
 
-/* ---- too few replicas ---- */
-
-size_t advice_usual_replicas(const struct advice_search *s)
-{
-	size_t brokers = topology_brokers(&s->f->run->header.topology);
-
-	return brokers < 3 ? brokers : 3;
-}
-
-void advise_replicas(struct advice_search *s, enum advice_kind kind, const char *topic)
-{
-	size_t replicas = advice_usual_replicas(s);
-	struct next_step step;
-
-	if (replicas < 2)
-		return;
-	step = next_step_new(kind, topic, xstrdup("1"), xasprintf("%zu", replicas));
-	advise_kind(s, step,
-		    kind == ADVICE_REPLICAS_TO_SERVE ? MESSAGE_PLAIN(EFFECT_OTHER_LEADS)
-						     : MESSAGE_PLAIN(EFFECT_OTHER_KEEPS),
-		    MESSAGE(PRICE_REPLICAS, replicas));
-}
+/* ---- as a case for the table ---- */
 
 /* The state with a leader and the smallest ISR during the outage; NULL: there was no leader. */
 static const struct partition_step *outage_smallest_isr(const struct failed_outage *o)
@@ -252,39 +233,14 @@ static const struct partition_step *outage_smallest_isr(const struct failed_outa
 	return least;
 }
 
-static void advise_on_single_replica(struct advice_search *s,
-				     const struct failed_outage *o)
+static struct fix_case outage_case(struct advice_search *s, const struct failed_outage *o)
 {
-	const struct partition_step *then = partition_step_at(o->history,
-							      o->span.from_ns);
-
-	if (then && then->replicas.len == 1 &&
-	    (outage_is_much_of(o, REASON_NO_LEADER) ||
-	     outage_is_much_of(o, REASON_BROKER_EXITED)))
-		advise_replicas(s, ADVICE_REPLICAS_TO_SERVE, o->workload->topic);
-}
-
-static void advise_on_min_isr(struct advice_search *s, const struct failed_outage *o)
-{
-	const struct partition_step *least = outage_smallest_isr(o);
-	struct setting_value min;
-	struct next_step step;
-
-	if (!least)
-		return;
-	min = topic_setting_at(&s->f->run->settings, o->workload->topic, SETTING_MIN_ISR,
-			       least->at_ns);
-	if (!outage_is_much_of(o, REASON_BELOW_MIN_ISR) ||
-	    min.value <= (int64_t)least->isr.len)
-		return;
-	advise_placement(s, o->workload->topic, least, min.value);
-	step = next_step_new(ADVICE_LOWER_MIN_ISR, o->workload->topic,
-			     xasprintf("%d", (int)min.value),
-			     xasprintf("%zu", least->isr.len));
-	advise_kind(s, step,
-		    MESSAGE(EFFECT_SMALLER_ISR, least->isr.len, least->replicas.len),
-		    least->isr.len == 1 ? MESSAGE_PLAIN(PRICE_ONE_COPY)
-					: MESSAGE(PRICE_FEWER_COPIES, least->isr.len));
+	return (struct fix_case){s,
+				 FIX_OUTAGE,
+				 (int)o->w->why.reason,
+				 .client = o->workload,
+				 .outage = o->w,
+				 .state = outage_smallest_isr(o)};
 }
 
 /* ---- a client fails ---- */
@@ -308,7 +264,7 @@ static void advise_on_members(struct advice_search *s, const struct failed_outag
 		    l->at_ns <= o->w->outage.from_latest_ns + SAME_CHANGE_NS &&
 		    (outage_is_much_of(o, REASON_REBALANCE) ||
 		     outage_is_much_of(o, REASON_CLIENT_STOPPED)))
-			advise_wait(s, o, ADVICE_MEMBER_SESSION, w, o->span);
+			advise_wait(s, o, TIMEOUT_MEMBER_SESSION, w, o->span);
 	client_losses_free(&losses);
 }
 
@@ -340,7 +296,7 @@ static void advise_on_transaction(struct advice_search *s, const struct failed_o
 	int64_t end_ns = o->span.from_ns + o->w->why.ns[REASON_OPEN_TRANSACTION];
 
 	if (producer)
-		advise_wait(s, o, ADVICE_TRANSACTION_TIMEOUT, producer,
+		advise_wait(s, o, TIMEOUT_TRANSACTION, producer,
 			    (struct span){o->span.from_ns, end_ns});
 }
 
@@ -478,12 +434,12 @@ static void advise_without_remedy(struct advice_search *s, const struct failed_o
 	if (r == REASON_UNKNOWN || r == REASON_ANSWERS_LATE)
 		return;
 	if (left_ns < o->ns && r == REASON_REBALANCE) {
-		(void)advise_client(s, o->workload,
-				    MESSAGE(REMEDY_DEAD_MEMBER, o->workload->name,
-					    message_duration(o->limit_ns)));
+		(void)advise((struct fix_case){s, FIX_SYMPTOM, SYMPTOM_DEAD_MEMBER,
+					       .client = o->workload,
+					       .when = {0, o->limit_ns}});
 		return;
 	}
-	if (left_ns >= o->ns && advise_on_cause(s, o->w, FIX_USUAL))
+	if (left_ns >= o->ns && advise_by_rank(outage_case(s, o), RANK_USUAL, RANK_USUAL))
 		return;
 	name = message_pair(reason_name(r), reason_name_in(r, LANG_RU));
 	if (left_ns < o->ns)
@@ -496,37 +452,14 @@ static void advise_without_remedy(struct advice_search *s, const struct failed_o
 				       MESSAGE_PLAIN(LOOK_AT_OUTAGES)));
 }
 
-/* Would a graceful shutdown have handed the work over? */
-static bool outage_follows_missed_stop(const struct advice_search *s,
-				       const struct failed_outage *o)
-{
-	const struct partition_step *then = partition_step_at(o->history,
-							      o->span.from_ns);
-	enum reason r = o->w->why.reason;
-
-	return (r == REASON_NO_LEADER || r == REASON_DEAD_IN_ISR ||
-		r == REASON_COORDINATOR_GONE) &&
-	       (!then || then->isr.len > 1) && o->w->outage.action >= 0 &&
-	       stop_missed_kafka(s->f, &s->f->actions[o->w->outage.action]);
-}
-
 /* Returns what timeouts leave of it. */
 static int64_t advise_on_outage(struct advice_search *s, const struct failed_outage *o)
 {
 	int64_t left_ns;
 
-	if (outage_follows_missed_stop(s, o)) {
-		advise_in_words(s, MESSAGE_PLAIN(PECULIAR_SIGTERM_FIX));
+	if (advise_by_rank(outage_case(s, o), RANK_DECIDES, RANK_PRECEDES))
 		return o->ns;
-	}
-	if (advise_on_cause(s, o->w, FIX_DECIDES))
-		return o->ns;
-	advise_on_single_replica(s, o);
-	if (!o->w->outage.open && expect_counts(s->x) == ANOMALY_REJECTED)
-		(void)advise_by_settings(s, o->workload,
-					 symptom_of_error(o->w->errors[0].code),
-					 span_ns(o->span));
-	advise_on_min_isr(s, o);
+	(void)advise_by_rank(outage_case(s, o), RANK_SHARES, RANK_SHARES);
 	/* No timeout runs out while there is no quorum, and this one has not come back. */
 	if (o->w->why.reason == REASON_NO_QUORUM &&
 	    (o->w->outage.open || o->span.to_ns >= s->f->end_ns))
@@ -547,11 +480,8 @@ static void advise_on_patience(struct advice_search *s, const struct failed_outa
 	    o->w->why.reason == REASON_THROTTLED ||
 	    (timeout_ns >= 0 && timeout_ns < o->ns))
 		return;
-	(void)advise_client(s, o->workload,
-			    MESSAGE(REMEDY_FAIL_SOONER, o->workload->name,
-				    o->workload->is_java ? "delivery.timeout.ms"
-							 : "message.timeout.ms",
-				    message_duration(o->limit_ns)));
+	(void)advise((struct fix_case){s, FIX_SYMPTOM, SYMPTOM_PATIENT,
+				       .client = o->workload, .when = {0, o->limit_ns}});
 }
 
 void advise_on_outages(struct advice_search *s)

@@ -1,9 +1,7 @@
-/* records.c - advice after records were lost, duplicated or reordered. */
-#include "advice/evidence.h"
+/* records.c - looks at records and ids that were lost, repeated or skipped, and at the stalls of the user's groups and topics. */
+#include "advice/fixes.h"
 
 #include "analyse/application/subject.h"
-#include "analyse/common/partition_history.h"
-#include "base/mem.h"
 
 static const char *advice_workload(const struct advice_search *s)
 {
@@ -31,163 +29,125 @@ static bool advice_count_is_too_high(const struct advice_search *s)
 	       (uint64_t)params_num(&s->x->params, "at_most", INT64_MAX);
 }
 
-static void advise_value(struct advice_search *s, struct next_step step,
-			 enum msg_id effect, enum msg_id price)
-{
-	advise_kind(s, step,
-		    effect == MSG_COUNT ? MESSAGE_NONE : message_make(effect, NULL),
-		    message_make(price, NULL));
-}
-
-/* ---- lost ---- */
-
-static void advise_on_unclean_election(struct advice_search *s, const struct loss *l)
-{
-	const struct workload_plan *w = &s->plan->workloads[l->workload];
-	const struct effective_settings *settings = &s->f->run->settings;
-	struct setting_value min = topic_setting_at(settings, w->topic, SETTING_MIN_ISR,
-						    l->damage.to_ns);
-
-	if (w->acks == ACKS_ALL && l->alone_since_ns != NEVER && min.value == 1)
-		advise_value(s,
-			     next_step_new(ADVICE_RAISE_MIN_ISR, w->topic, xstrdup("1"),
-					   xstrdup("2")),
-			     MSG_EFFECT_TWO_COPIES, MSG_PRICE_TWO_COPIES);
-	if (topic_setting_at(settings, w->topic, SETTING_UNCLEAN_ELECTION, l->cause_ns)
-		    .value)
-		advise_value(s,
-			     next_step_new(ADVICE_CLEAN_ELECTIONS, w->topic,
-					   xstrdup("true"), xstrdup("false")),
-			     MSG_EFFECT_CLEAN, MSG_PRICE_CLEAN);
-}
-
-static void advise_on_loss(struct advice_search *s, const struct loss *l)
-{
-	const struct workload_plan *w = &s->plan->workloads[l->workload];
-	const struct partition_step *then = partition_step_at(
-		partition_history_of(s->f, s->f->workloads[l->workload].topic,
-				     l->partitions.id[0]),
-		l->cause_ns);
-
-	if (l->cause == LOSS_UNCLEAN_ELECTION)
-		advise_on_unclean_election(s, l);
-	else if (l->cause == LOSS_TOMBSTONE_MISSED)
-		advise_in_words(s, MESSAGE(NEXT_KEYS_RETURNED, w->topic));
-	else if (l->cause == LOSS_TOPIC_DELETED &&
-		 findings_have_action(s->f, ACTION_DAMAGES_LOGS))
-		advise_in_words(s, remedy_of(MSG_REMEDY_KEEP_DISKS, w->topic));
-	else if (l->cause == LOSS_TOPIC_DELETED)
-		advise_in_words(s, MESSAGE(NEXT_TOPIC_DELETED, w->topic));
-	else if (l->cause == LOSS_NOT_COPIED)
-		advise_value(
-			s,
-			next_step_new(ADVICE_ACKS, w->name, xstrdup("1"), xstrdup("all")),
-			MSG_COUNT, MSG_PRICE_ACKS);
-	/* More replicas do not help if all brokers were damaged. */
-	else if (l->cause == LOSS_DAMAGED_LOG && then && then->replicas.len == 1 &&
-		 s->f->actions[l->damage.action].nodes.len == 1 && w->acks == ACKS_ALL)
-		advise_replicas(s, ADVICE_REPLICAS_TO_KEEP, w->topic);
-	if (!s->found.len && l->cause == LOSS_DAMAGED_LOG)
-		advise_in_words(s, remedy_of(MSG_REMEDY_DAMAGED_LOG, w->topic));
-}
-
 void advise_on_losses(struct advice_search *s)
 {
 	if (!advice_count_is_too_high(s))
 		return;
 	for (const struct loss *l = NULL; (l = subject_next_loss(s->f, NULL, l));) {
+		const struct workload_plan *w = &s->plan->workloads[l->workload];
 		struct subject of = subject_of_workload(s->f, l->workload);
+		struct partition_history history = partition_history_of(
+			s->f, s->f->workloads[l->workload].topic, l->partitions.id[0]);
 
 		if (subject_is_named(s->f, &of, advice_workload(s)))
-			advise_on_loss(s, l);
+			(void)advise((struct fix_case){
+				s, FIX_LOSS, (int)l->cause, w->topic, w,
+				.when = {l->damage.from_ns, l->cause_ns == NEVER
+								    ? l->damage.to_ns
+								    : l->cause_ns},
+				.state = partition_step_at(history, l->cause_ns),
+				.loss = l});
 	}
-}
-
-/* ---- duplicated, reordered ---- */
-
-/* A client sends records again after it got an error or no response, which shows in their latency
- * or in a change of the leader. */
-static bool advice_shows_retries(const struct advice_search *s, const struct subject *of)
-{
-	const struct workload_plan *w = &s->plan->workloads[of->workload];
-	const struct workload_finding *load = &s->f->workloads[of->workload];
-	const char *retries = params_text(
-		&w->config, "retries",
-		params_text(&w->config, "message.send.max.retries", ""));
-	bool has_other_leader = false;
-
-	if (w->idempotent || workload_is_transactional(w) || w->acks == ACKS_NONE ||
-	    strcmp(retries, "0") == 0 || load->topic >= s->plan->n_topics)
-		return false;
-	for (size_t i = 0; i < s->f->topics[load->topic].n_leaders; i++) {
-		const struct leader_step *step = &s->f->topics[load->topic].leaders[i];
-
-		has_other_leader |= !step->first && step->from != step->node;
-	}
-	return has_other_leader || load->run.late > 0 ||
-	       of->ledger->duplicated_unanswered > 0;
-}
-
-/* The broker takes a retry in a later epoch for a new record. A transaction is aborted instead. */
-static bool advice_suspects_new_epoch(const struct advice_search *s,
-				      const struct workload_plan *w)
-{
-	return w->idempotent && !workload_is_transactional(w) &&
-	       expect_counts(s->x) == ANOMALY_DUPLICATED;
 }
 
 void advise_on_retries(struct advice_search *s)
 {
 	if (!advice_count_is_too_high(s))
 		return;
-	for (struct subject of = {0}; subject_next_of(s->f, SOURCE_LEDGER, &of);) {
-		const struct workload_plan *w = &s->plan->workloads[of.workload];
-		struct next_step step;
-
-		if (!subject_is_named(s->f, &of, advice_workload(s)) ||
-		    !advice_count(s, &of))
-			continue;
-		if (advice_suspects_new_epoch(s, w))
-			advise_hint(s, remedy_of(MSG_HINT_NEW_EPOCH, w->name));
-		if (!advice_shows_retries(s, &of))
-			continue;
-		step = next_step_new(ADVICE_IDEMPOTENCE, w->name, xstrdup("false"),
-				     xstrdup("true"));
-		if (w->acks != ACKS_ALL)
-			step.changes[step.n_changes++] = (struct advised_setting){
-				"acks", xstrdup(acks_name(w->acks)), xstrdup("all")};
-		advise_value(s, step, MSG_EFFECT_IDEMPOTENT, MSG_PRICE_IDEMPOTENT);
-	}
-}
-
-/* ---- skipped ---- */
-
-static struct message skip_remedy(const struct skipped_records *k, const char *consumer)
-{
-	struct message name = message_text(consumer);
-
-	if (k->cause == SKIP_DELETED)
-		return MESSAGE(NEXT_SKIP_DELETED, name, "kafka-delete-records.sh");
-
-	if (k->cause == SKIP_TRUNCATION)
-		return MESSAGE(NEXT_SKIP_TRUNCATION, name, k->setting);
-	if (k->cause == SKIP_UNFINISHED)
-		return MESSAGE(NEXT_SKIP_UNFINISHED, name);
-	if (k->cause == SKIP_RESET)
-		return MESSAGE(NEXT_SKIP_RESET, name);
-	return MESSAGE(NEXT_SKIP_RETENTION, name, k->setting);
+	for (struct subject of = {0}; subject_next_of(s->f, SOURCE_LEDGER, &of);)
+		if (subject_is_named(s->f, &of, advice_workload(s)) &&
+		    advice_count(s, &of))
+			(void)advise((struct fix_case){
+				s, FIX_REPETITION, (int)expect_counts(s->x),
+				.client = &s->plan->workloads[of.workload],
+				.workload = of.workload});
 }
 
 void advise_on_skips(struct advice_search *s)
 {
-	for (size_t i = 0; i < s->f->n_skips; i++) {
-		const struct skipped_records *k = &s->f->skips[i];
+	for (const struct skipped_records *k = s->f->skips;
+	     k && k < s->f->skips + s->f->n_skips; k++) {
 		const struct workload_plan *w = &s->plan->workloads[k->workload];
 
-		if (strcmp(params_text(&s->x->params, "workload", w->name), w->name) != 0)
-			continue;
-		if ((!k->setting && k->cause != SKIP_DELETED) ||
-		    !advise_client(s, w, skip_remedy(k, w->name)))
-			advise_hint(s, remedy_of(MSG_HINT_SKIP_MOVED, w->name));
+		if (strcmp(params_text(&s->x->params, "workload", w->name), w->name) == 0)
+			(void)advise((struct fix_case){s, FIX_SKIP, (int)k->cause,
+						       .client = w, .skip = k});
+	}
+}
+
+void advise_on_ids(struct advice_search *s)
+{
+	uint64_t allowed = (uint64_t)params_num(&s->x->params, "at_most", INT64_MAX);
+	bool is_lost = expect_counts(s->x) == ANOMALY_LOST;
+
+	if (!expect_is(s->x, EXPECT_OF_USERS_RECORDS))
+		return;
+	for (struct subject of = {0}; subject_next_of(s->f, SOURCE_IDS, &of);)
+		if (subject_is_named(s->f, &of, advice_workload(s)) &&
+		    subject_damaged(s->f, &of,
+				    is_lost ? DAMAGE_LOST : DAMAGE_DUPLICATED) > allowed)
+			(void)advise((struct fix_case){
+				.search = s,
+				.subject = FIX_IDS,
+				.cause = is_lost ? ANOMALY_LOST : ANOMALY_DUPLICATED});
+}
+
+/* ---- whom a stall waited for: Kafka, or its own program ---- */
+
+static void advise_on_stall(struct advice_search *s, const struct watch_finding *w,
+			    const struct outage *stall, int64_t limit_ns)
+{
+	struct stall_cause cause = stall_cause_of(s->f, w, stall);
+	const struct ids *nodes = stall->action >= 0 ? &s->f->actions[stall->action].nodes
+						     : NULL;
+	struct span span = outage_sure(stall);
+
+	if (cause.absent)
+		(void)advise(
+			(struct fix_case){s, FIX_STALL, .watch = w, .stall = &cause});
+	else if (!cause.longest && stall->open)
+		advise_hint(s, MESSAGE(HINT_NEVER_BACK, watch_name(w),
+				       message_at(span.from_ns - s->f->begin_ns)));
+	if (!cause.longest)
+		return;
+	if (cause.after_ns > cause.cluster_ns) {
+		advise_hint(s, MESSAGE(HINT_OF_PROGRAM, watch_name(w),
+				       stall_cause_message(s->f, &cause)));
+		return;
+	}
+	for (size_t i = 0; nodes && i < nodes->len; i++) {
+		struct span wait = {
+			span.from_ns,
+			advice_fenced_ns(s->f, nodes->id[i], outage_possible(stall))};
+
+		if (wait.to_ns != NEVER &&
+		    cause.longest->to_ns <= wait.to_ns + SAME_CHANGE_NS)
+			advise_sole_timeout(
+				s, &(struct timed_wait){TIMEOUT_BROKER_SESSION, NULL,
+							advice_session(s->f, wait),
+							span_ns(span), limit_ns});
+	}
+	if (!s->found.len)
+		advise_hint(s, MESSAGE(HINT_OF_CLUSTER, watch_name(w),
+				       stall_cause_message(s->f, &cause)));
+}
+
+void advise_on_stalls(struct advice_search *s)
+{
+	/* A lag has no limit for one stall. */
+	int64_t limit_ns = expect_is(s->x, EXPECT_OF_STALL)
+				   ? params_num(&s->x->params, "at_most", INT64_MAX)
+				   : -1;
+
+	for (struct subject of = {0}; !s->found.len && subject_next_watched(s->f, &of);) {
+		const struct watch_finding *w = of.watch;
+		struct span failed = expectation_failure_of_watch(s->f, s->x, &of);
+		size_t examined = 0;
+
+		for (size_t k = 0; span_ns(failed) && k < w->n_stalls && !s->found.len;
+		     k++)
+			if (span_ns(span_within(outage_sure(&w->stalls[k]), failed)) &&
+			    examined++ < OUTAGES_EXAMINED)
+				advise_on_stall(s, w, &w->stalls[k], limit_ns);
 	}
 }

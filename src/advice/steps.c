@@ -6,24 +6,12 @@
 struct next_step next_step_of_change(enum advice_scope scope, const char *of,
 				     struct advised_setting change)
 {
-	return (struct next_step){.kind = ADVICE_NONE,
-				  .scope = scope,
+	return (struct next_step){.scope = scope,
 				  .of = of,
 				  .changes = {change},
 				  .n_changes = change.setting != NULL,
 				  .least_ns = -1,
 				  .most_ns = -1};
-}
-
-struct next_step next_step_new(enum advice_kind kind, const char *of, char *value,
-			       char *advised)
-{
-	struct next_step step = next_step_of_change(
-		advice_rows[kind].scope, of,
-		(struct advised_setting){advice_rows[kind].setting, value, advised});
-
-	step.kind = kind;
-	return step;
 }
 
 /* kchaos changes neither nodes that it does not start nor a topic that it does not create. */
@@ -85,18 +73,24 @@ struct message next_step_spell_change(const struct advice_search *s,
 		       step->n_changes > 1 ? MESSAGE(ADVICE_AND, now, c[1].value) : now);
 }
 
-void advise_kind(struct advice_search *s, struct next_step step, struct message effect,
-		 struct message price)
+static struct message next_step_with_cost(const struct next_step *step,
+					  struct message text)
+{
+	return step->cost.en ? MESSAGE(ADVICE_BRIEF, text, step->cost) : text;
+}
+
+void advise_change(struct advice_search *s, struct next_step step, struct message effect)
 {
 	struct message change = next_step_spell_change(s, &step);
 
-	step.text = effect.en ? MESSAGE(ADVICE, change, effect, price)
-			      : MESSAGE(ADVICE_BRIEF, change, price);
+	step.text = next_step_with_cost(
+		&step, effect.en ? MESSAGE(ADVICE_THEN, change, effect) : change);
 	next_steps_add(&s->found, step);
 }
 
 void advise_step(struct advice_search *s, struct next_step step, struct message text)
 {
+	text = next_step_with_cost(&step, text);
 	step.text = step.n_changes
 			    ? MESSAGE(ADVICE_TRY, text, next_step_spell_change(s, &step))
 			    : text;
@@ -105,7 +99,8 @@ void advise_step(struct advice_search *s, struct next_step step, struct message 
 
 void advise_hint(struct advice_search *s, struct message text)
 {
-	struct next_step step = NEXT_STEP_IN_WORDS;
+	struct next_step step = next_step_of_change(ADVICE_OF_NODES, NULL,
+						    (struct advised_setting){0});
 
 	step.is_hint = true;
 	if (text.en)
@@ -130,7 +125,8 @@ void next_step_release(struct next_step *step)
 
 static bool next_steps_are_alike(const struct next_step *a, const struct next_step *b)
 {
-	if (a->kind != b->kind || !a->n_changes != !b->n_changes)
+	if (strcmp(a->kind ? a->kind : "", b->kind ? b->kind : "") != 0 ||
+	    !a->n_changes != !b->n_changes)
 		return false;
 	if (!a->n_changes)
 		return strcmp(a->text.en, b->text.en) == 0;

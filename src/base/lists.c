@@ -23,6 +23,18 @@ void text_list_add_once(struct text_list *l, const char *text)
 		text_list_add(l, text);
 }
 
+void text_list_remove(struct text_list *l, const char *text)
+{
+	size_t kept = 0;
+
+	for (size_t i = 0; i < l->len; i++)
+		if (strcmp(l->items[i], text) == 0)
+			free(l->items[i]);
+		else
+			l->items[kept++] = l->items[i];
+	l->len = kept;
+}
+
 void text_list_copy(struct text_list *to, const struct text_list *from)
 {
 	for (size_t i = 0; i < from->len; i++)

@@ -27,6 +27,7 @@ struct pair_list {
 void text_list_add(struct text_list *l, const char *text);
 bool text_list_has(const struct text_list *l, const char *text);
 void text_list_add_once(struct text_list *l, const char *text /* or NULL */);
+void text_list_remove(struct text_list *l, const char *text);
 void text_list_copy(struct text_list *to, const struct text_list *from); /* adds them */
 void text_list_sort(struct text_list *l);
 void text_list_release(struct text_list *l);

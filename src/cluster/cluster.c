@@ -54,7 +54,8 @@ static struct node topology_copy_node(const struct node *n)
 			     .missing_image = xstrdup_or_null(n->missing_image),
 			     .rack = xstrdup_or_null(n->rack),
 			     .host = n->host,
-			     .is_store = n->is_store};
+			     .is_store = n->is_store,
+			     .connect_port = n->connect_port};
 }
 
 void topology_copy_into(struct topology *to, const struct topology *from)
@@ -144,7 +145,14 @@ void cluster_set_progress(struct cluster *c, cluster_progress_fn *progress, void
 
 void cluster_require_service(struct cluster *c, const struct node *service, int port)
 {
-	*GROW(c->required, c->n_required) = (struct required_port){service->id, port};
+	*GROW(c->required, c->n_required) = (struct required_port){service->id, port,
+								   false};
+}
+
+void cluster_publish_port(struct cluster *c, const struct node *service, int port)
+{
+	*GROW(c->required, c->n_required) = (struct required_port){service->id, port,
+								   true};
 }
 
 void cluster_want_all_services(struct cluster *c)

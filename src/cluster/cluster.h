@@ -98,6 +98,8 @@ void cluster_set_progress(struct cluster *c, cluster_progress_fn *progress, void
 
 /* Before cluster_up(): the service is not left out, its image is pulled, and this port of it (0: none) is published. */
 void cluster_require_service(struct cluster *c, const struct node *service, int port);
+/* The same for a service that may be left out. */
+void cluster_publish_port(struct cluster *c, const struct node *service, int port);
 
 /* Before cluster_up(): the images of all other services are pulled, too. One whose image cannot be had is left out. */
 void cluster_want_all_services(struct cluster *c);

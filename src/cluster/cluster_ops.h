@@ -82,6 +82,8 @@ struct cluster {
 	struct required_port {
 		int32_t service; /* its id in the topology */
 		int port;
+		/* Only the port is wanted: the service may be left out. */
+		bool is_optional;
 	} * required; /* of cluster_require_service() */
 	size_t n_required;
 	int64_t deletion_ns; /* how long to try to delete a topic or group; 0: the usual time */

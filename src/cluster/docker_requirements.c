@@ -248,7 +248,7 @@ static void startup_publish_required(struct startup *u)
 	for (size_t i = 0; i < u->cluster->base.n_required; i++) {
 		struct service *s = required_service(u, i);
 
-		if (s && !s->is_kafka)
+		if (s && !s->is_kafka && !u->cluster->base.required[i].is_optional)
 			service_give_bootstrap(s, &u->cluster->base.topology);
 		if (s && u->cluster->base.required[i].port && !service_is_on_host(s) &&
 		    s->n_networks > 0)
@@ -271,7 +271,9 @@ static bool *find_needed(const struct startup *u)
 	bool *needed = xcalloc(c->n_services, sizeof(*needed)), moved = true;
 
 	for (size_t i = 0; i < u->cluster->base.n_required; i++) {
-		const struct service *s = required_service(u, i);
+		const struct service *s = u->cluster->base.required[i].is_optional
+						  ? NULL
+						  : required_service(u, i);
 
 		for (size_t k = 0; s && k < c->n_services; k++)
 			needed[k] |= &c->services[k] == s ||

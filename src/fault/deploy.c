@@ -104,6 +104,8 @@ static const char *deploy_find_obstacle(const struct deployed_reader *x,
 
 	if (why)
 		return why;
+	if (x->service->connect_port)
+		return "Connect gives it no task of a worker that has just stopped";
 	if (!x->before.members)
 		return "no member of its groups is seen";
 	if (plan_may_read_instance(x->ctx->plan, x->service->name))

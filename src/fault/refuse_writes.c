@@ -38,8 +38,7 @@ static bool writer_is_connect(const char *client_id, const char *topic)
 		if (str_ends(client_id, stores[i][0]) ||
 		    (names_connect && strcasestr(topic, stores[i][1])))
 			return true;
-	return client_id_is_connect_task(client_id) ||
-	       str_ends(client_id, "-schemahistory");
+	return client_id_task(client_id) || str_ends(client_id, "-schemahistory");
 }
 
 /* enum topic_writer */

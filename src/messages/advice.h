@@ -4,10 +4,10 @@
 
 /* clang-format off */
 #define ADVICE_PHRASES(X) \
-	X(ADVICE, "{0}. Then {1}. Cost: {2}", \
-	  "{0}. Тогда {1}. Недостаток: {2}") \
 	X(ADVICE_BRIEF, "{0}. Cost: {1}", \
 	  "{0}. Недостаток: {1}") \
+	X(ADVICE_THEN, "{0}. Then {1}", \
+	  "{0}. Тогда {1}") \
 	X(ADVICE_BECAUSE, "{0}: {1}", \
 	  "{0}: {1}") \
 	X(ADVICE_TRY, "{0}. To try it, {1}", \

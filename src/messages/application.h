@@ -78,13 +78,63 @@
 	  "не видно, чтобы отказ в записи дошёл до приложения") \
 	X(APP_UNSEEN_SLOW, "rolling restarts, new addresses and long outages (--slow-faults)", \
 	  "поочерёдный перезапуск, смена адреса и долгий простой (--slow-faults)") \
-	X(APP_CHANGE_TASK, "Connect does not start a failed task again: raise the connector's own setting for retries, such as max.retries, and restart failed tasks with POST /connectors/NAME/restart?includeTasks=true&onlyFailed=true", \
-	  "Kafka Connect не перезапускает упавшую задачу: увеличьте число повторов в настройках коннектора, например max.retries, и перезапускайте задачи запросом POST /connectors/NAME/restart?includeTasks=true&onlyFailed=true") \
+	X(APP_CHANGE_CONNECTOR_RETRIES, "let connector {0} retry for longer than such a fault lasts; it has {1}", \
+	  "пусть коннектор {0} повторяет попытки дольше, чем длится такой отказ; сейчас у него {1}") \
+	X(APP_CHANGE_CONNECTOR_CONFIG, "correct the configuration of connector {0}, or what it connects to", \
+	  "исправьте настройки коннектора {0} или то, к чему он подключается") \
+	X(APP_CHANGE_TOLERATE, "set errors.tolerance=all and errors.deadletterqueue.topic.name on connector {0}", \
+	  "задайте коннектору {0} errors.tolerance=all и errors.deadletterqueue.topic.name") \
+	X(COST_TOLERATE, "each record that cannot be converted goes only to that topic", \
+	  "каждая запись, которую не удалось преобразовать, попадает только в этот топик") \
+	X(APP_CHANGE_FILTER, "the error is in connector {0} itself, where errors.tolerance does not help; let a converter or a transformation reject such records before it", \
+	  "ошибка возникает в самом коннекторе {0}, где errors.tolerance не помогает; пусть такие записи отсеивает конвертер или преобразование перед ним") \
+	X(APP_CHANGE_REASSIGN, "lower scheduled.rebalance.max.delay.ms on the workers: connector {0} had no worker meanwhile", \
+	  "уменьшите scheduled.rebalance.max.delay.ms у исполнителей: всё это время коннектор {0} не был никому назначен") \
+	X(COST_REASSIGN, "tasks also move when a worker only restarts", \
+	  "задачи переезжают и при простом перезапуске исполнителя") \
+	X(APP_CHANGE_NEW_CLIENT, "it went on failing; open a new client or connection after an error, or exit so that it is restarted", \
+	  "ошибки не прекратились; создавайте после ошибки нового клиента или подключение либо завершайте процесс, чтобы его перезапустили") \
+	X(APP_CHANGE_UNLOGGED, "its log shows no cause; if an error has ended its work, {0}", \
+	  "в его логе причины нет; если работу прервала ошибка, {0}") \
+	X(APP_CHANGE_MORE_COPIES, "give topic {0} 3 replicas and min.insync.replicas=2", \
+	  "задайте топику {0} 3 реплики и min.insync.replicas=2") \
+	X(APP_CHANGE_CLEAN, "set unclean.leader.election.enable=false for topic {0}", \
+	  "задайте топику {0} unclean.leader.election.enable=false") \
+	X(APP_CHANGE_TASK, "Connect never starts a failed task again; let a watchdog send POST /connectors/{0}/restart?includeTasks=true&onlyFailed=true", \
+	  "Kafka Connect сам не перезапускает упавшую задачу; пусть сторожевой процесс отправляет POST /connectors/{0}/restart?includeTasks=true&onlyFailed=true") \
+	X(APP_CONNECTOR, "connector {0}", "коннектор {0}") \
+	X(APP_AT, "at {0}", "на отметке {0}") \
+	X(APP_BEFORE_FAULTS, "before the first fault", "до первого отказа") \
+	X(APP_CONNECTOR_FAILED, "the connector failed {0}", "коннектор упал {0}") \
+	X(APP_TASK_FAILED, "task {1} failed {0}", "задача {1} упала {0}") \
+	X(APP_STAYED_FAILED, "{0}, and nothing started it again", "{0}, и перезапуска не было") \
+	X(APP_RAN_AGAIN, "{0}, and was started again", "{0}, затем последовал перезапуск") \
+	X(APP_POISON_TASK, "its task fails at a record that cannot be parsed", "его задача падает на записи, которую нельзя разобрать") \
+	X(APP_UNSEEN_CONNECTORS, "the state of connectors in {0}, which reported none at port {1}", \
+	  "состояние коннекторов в {0}: на порту {1} он не сообщил ни об одном") \
+	X(FOUND_TRACE, "Trace: {0}", "В логе задачи: «{0}»") \
+	X(FOUND_SEEN, "Seen: {0}", "Наблюдалось: {0}") \
+	X(SEEN_REFUSED, "it went on without them when Kafka refused its writes", "он продолжил без них, когда Kafka отвергла его записи") \
+	X(SEEN_WRITER_ENDED, "it had accepted them, and not passed them on, when it ended", "он принял их, но не успел передать дальше и завершился") \
+	X(SEEN_KAFKA_FAULT, "it accepted them without an acknowledgement while Kafka was failing", "он принял их без подтверждения во время отказа Kafka") \
+	X(SEEN_SILENCE, "it accepted them while Kafka acknowledged none of its writes", "он принял их, пока Kafka не подтверждала ни одной его записи") \
+	X(SEEN_STORE_FAILED, "it accepted them while its store was failing", "он принял их во время отказа своего хранилища") \
+	X(SEEN_READER_ENDED, "its group had committed them, without a result, when it ended", "его группа зафиксировала их без результата, и он завершился") \
+	X(SEEN_WORK_FAILED, "its group committed them while its work was made to fail", "его группа зафиксировала их, пока обработка была невозможна") \
+	X(SEEN_NO_ACKS, "it asked for no acknowledgement, and went on sending", "он не запрашивал подтверждений и продолжал отправку") \
+	X(SEEN_LONE_LEADER, "a leader had acknowledged them alone, and then failed", "их подтвердил только лидер, который затем отказал") \
+	X(SEEN_REPEATED, "it sent the same records again, and Kafka stored both copies", "он отправил те же записи снова, и Kafka сохранила обе копии") \
+	X(SEEN_IDS_REPEATED, "it has no idempotence, and Kafka stored equal records of it again", "у него нет идемпотентности, и Kafka повторно сохранила его одинаковые записи") \
+	X(APP_MISSING, "{0} {0:record that it passed on is|records that it passed on are} missing, and the run does not show why", \
+	  "не хватает записей ({0}), которые шли через него, и прогон не показывает почему") \
+	X(APP_SURPLUS, "{0} {0:id is|ids are} repeated in its topic, and the run does not show why", \
+	  "в его топике повторяются идентификаторы ({0}), и прогон не показывает почему") \
+	X(FOUND_UNKNOWN, "the run does not show why", "прогон не показывает почему") \
 	X(APP_PASSED_OVER, "its group has committed {0} {0:id|ids} without a result, and the run does not show why", \
 	  "его группа зафиксировала идентификаторы без результата ({0}), и прогон не показывает почему") \
 	X(FOUND_UNEXPLAINED, "committed without a result, for an unknown reason", "зафиксированы без результата по неизвестной причине") \
-	X(APP_CHANGE_LOG_IDS, "none is known; log each id with what became of it, and follow the example with `kchaos history`", \
-	  "неизвестно; пишите в лог каждый идентификатор с исходом и проследите пример командой `kchaos history`") \
+	X(APP_CHANGE_LOG_IDS, "log each id with what became of it, and follow the example with `kchaos history`", \
+	  "пишите в лог каждый идентификатор с исходом и проследите пример командой `kchaos history`") \
 	X(APP_CHANGE_OUTBOX, "use an outbox: store the event in the same database transaction, and let a relay send it until Kafka has acknowledged it", \
 	  "сохраняйте событие в той же транзакции базы данных (таблица исходящих) и отправляйте его отдельно, пока Kafka не подтвердит запись") \
 	X(APP_CHANGE_PASS_ERROR, "do not swallow the error of that write: fail the request, or repeat the write", \
@@ -210,8 +260,8 @@
 	X(APP_CHANGE_KEYS, "give each record an id, and let its readers skip those that they have seen", \
 	  "дайте каждой записи идентификатор, чтобы читатели пропускали уже встреченные") \
 	X(APP_CHANGE_NO_IDEMPOTENCE, "{0} has no idempotent producer; {1}", "в {0} нет идемпотентного продюсера; {1}") \
-	X(APP_CHANGE_REPLICAS, "make sure that the topic has 3 replicas, min.insync.replicas=2 and no unclean elections; if it has, suspect the library", \
-	  "проверьте, что у топика 3 реплики, min.insync.replicas=2 и нет нечистых выборов; если так, причину ищите в библиотеке") \
+	X(APP_CHANGE_REPLICAS, "the run shows no setting that explains it; `kchaos history` follows the example through the brokers, and the library may be at fault", \
+	  "прогон не показывает настройки, которая это объясняет; путь примера через брокеры покажет `kchaos history`, причина может быть и в библиотеке") \
 	X(APP_CHANGE_COMMIT, "commit a record only when it and all before it are done", "фиксируйте запись, лишь когда обработаны она и все предыдущие") \
 	X(APP_CHANGE_RETRY, "repeat the work until it succeeds, or put the record into a dead-letter topic", \
 	  "повторяйте обработку до успеха или кладите запись в топик недоставленных") \

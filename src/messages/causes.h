@@ -24,10 +24,12 @@
 	  "верните {0} или перенесите его реплики через kafka-reassign-partitions.sh: сама Kafka реплику не заменяет") \
 	X(REMEDY_REPLICA_BEHIND, "check the network, disk and replication throttles of {0}, or allow more time: it runs, but has not caught up with the leader. A replica leaves the ISR after replica.lag.time.max.ms", \
 	  "проверьте сеть, диск и ограничения скорости репликации {0} или дайте больше времени: он работает, но не догнал лидера. Реплика покидает ISR через replica.lag.time.max.ms") \
-	X(REMEDY_ELECTIONS, "raise controller.quorum.fetch.timeout.ms above the time that a controller is stalled or cut off. Cost: a slower failover", \
-	  "сделайте controller.quorum.fetch.timeout.ms больше времени, на которое контроллер зависает или теряет связь. Цена: более долгое переключение") \
-	X(REMEDY_NO_OFFSET, "let {0} go on at the oldest record when its offset is no longer in the log. Cost: it skips the removed records without an error", \
-	  "продолжайте чтение {0} с самой старой записи, когда его смещения уже нет в логе. Цена: удалённые записи пропускаются без ошибки") \
+	X(REMEDY_ELECTIONS, "raise controller.quorum.fetch.timeout.ms above the time that a controller is stalled or cut off", \
+	  "сделайте controller.quorum.fetch.timeout.ms больше времени, на которое контроллер зависает или теряет связь") \
+	X(COST_ELECTIONS, "a slower failover", "более долгое переключение") \
+	X(REMEDY_NO_OFFSET, "let {0} go on at the oldest record when its offset is no longer in the log", \
+	  "продолжайте чтение {0} с самой старой записи, когда его смещения уже нет в логе") \
+	X(COST_NO_OFFSET, "it skips the removed records without an error", "удалённые записи пропускаются без ошибки") \
 	X(HAD_NO_OFFSET, "{0} had no valid offset from {1} on, and auto.offset.reset does not allow another", \
 	  "с {1} у {0} нет допустимого смещения, а auto.offset.reset не разрешает выбрать другое") \
 	X(BEGAN_AT_END, "the group had no offset in {0}, and with auto.offset.reset=latest it began after the last record at {1}", \
@@ -36,8 +38,9 @@
 	  "это первая группа, и контроллер ещё не создал __consumer_offsets") \
 	X(OFFSETS_LACK_BROKERS, "__consumer_offsets cannot be created on fewer than {0} brokers (offsets.topic.replication.factor)", \
 	  "__consumer_offsets нельзя создать, пока брокеров меньше {0} (offsets.topic.replication.factor)") \
-	X(REMEDY_FIRST_GROUP, "run {1} brokers, or lower offsets.topic.replication.factor: {0} is the first group, and __consumer_offsets is to be created with that many replicas. Cost: fewer copies of the offsets", \
-	  "доведите число брокеров до {1} или уменьшите offsets.topic.replication.factor: {0} — первая группа, а __consumer_offsets создаётся с таким числом реплик; цена — меньше копий смещений") \
+	X(REMEDY_FIRST_GROUP, "run {1} brokers, or lower offsets.topic.replication.factor: {0} is the first group, and __consumer_offsets is to be created with that many replicas", \
+	  "доведите число брокеров до {1} или уменьшите offsets.topic.replication.factor: {0} — первая группа, а __consumer_offsets создаётся с таким числом реплик") \
+	X(COST_FIRST_GROUP, "fewer copies of the offsets", "меньше копий смещений") \
 	X(COMMITS_FAILED, "{1} {1:commit|commits} of {0} failed with {2} ({3})", \
 	  "{0}: {1} {1:фиксация не удалась|фиксации не удались|фиксаций не удалось}, ошибка {2} ({3})") \
 	X(COMMITS_FAILED_OTHERWISE, "{0}, and {1} with other errors", "{0}, и ещё {1} с другими ошибками") \
@@ -62,10 +65,12 @@
 	  "добавьте партиций и участников или сократите работу на запись: {0} работает медленнее, чем приходят записи, и на каждую партицию уже есть участник") \
 	X(HINT_ERROR_SETTINGS, "{0} got {1} ({2}), which depends on {3}", \
 	  "{0} получил {1} ({2}); это зависит от {3}") \
-	X(REMEDY_LONGER_TRANSACTIONS, "raise transaction.timeout.ms of {0} above its longest transaction. Cost: readers wait longer for one that hangs", \
-	  "поднимите transaction.timeout.ms у {0} выше самой долгой транзакции; цена — столько читатели будут ждать зависшую") \
-	X(REMEDY_COORDINATOR_BACKOFF, "let {0} reconnect sooner: it looks for the new coordinator only after its next attempt to connect to the old one. Cost: more attempts", \
-	  "сократите паузу между подключениями {0}: он ищет нового координатора только после очередной попытки соединиться с прежним; цена — больше попыток") \
+	X(REMEDY_LONGER_TRANSACTIONS, "raise transaction.timeout.ms of {0} above its longest transaction", \
+	  "поднимите transaction.timeout.ms у {0} выше самой долгой транзакции") \
+	X(COST_LONGER_TRANSACTIONS, "readers wait longer for one that hangs", "столько читатели будут ждать зависшую") \
+	X(REMEDY_COORDINATOR_BACKOFF, "let {0} reconnect sooner: it looks for the new coordinator only after its next attempt to connect to the old one", \
+	  "сократите паузу между подключениями {0}: он ищет нового координатора только после очередной попытки соединиться с прежним") \
+	X(COST_COORDINATOR_BACKOFF, "more attempts", "больше попыток") \
 	X(REMEDY_OWN_ID, "give each instance of {0} a transactional.id of its own: a newer producer fences the older one with the same id", \
 	  "дайте каждому экземпляру {0} свой transactional.id: новый продюсер вытесняет прежнего с тем же идентификатором") \
 	X(REMEDY_FIND_PARTITIONS, "lower topic.metadata.refresh.interval.ms of {0} (Java: metadata.max.age.ms): only then does it learn of added partitions", \
@@ -106,22 +111,36 @@
 	  "закрывайте участников штатно, уменьшите auto.commit.interval.ms или сделайте обработку повторяемой: участник {0} перестал работать в {1}, и всё после его последней фиксации прочитано снова") \
 	X(REMEDY_NEVER_COMMITS, "let {0} commit automatically, or commit in the program: without either, not even a graceful shutdown commits", \
 	  "включите для {0} автоматическую фиксацию или фиксируйте смещения в программе: иначе их не фиксирует даже штатная остановка") \
-	X(REMEDY_STATIC_MEMBERS, "make the members of {0} static, and restart them within session.timeout.ms: otherwise a group rebalances whenever one leaves or joins. Cost: their partitions wait meanwhile", \
-	  "сделайте участников {0} статическими и перезапускайте их быстрее session.timeout.ms: иначе группа перераспределяет партиции при каждом входе и выходе; цена — их партиции в это время ждут") \
-	X(REMEDY_LONGER_SESSION, "raise session.timeout.ms of {0} above the time that a member is away or cut off. Cost: a dead one is noticed later", \
-	  "поднимите session.timeout.ms у {0} выше времени, на которое участник пропадает; цена — отказ заметят позже") \
+	X(REMEDY_STATIC_MEMBERS, "make the members of {0} static, and restart them within session.timeout.ms: otherwise a group rebalances whenever one leaves or joins", \
+	  "сделайте участников {0} статическими и перезапускайте их быстрее session.timeout.ms: иначе группа перераспределяет партиции при каждом входе и выходе") \
+	X(COST_STATIC_MEMBERS, "their partitions wait meanwhile", "их партиции в это время ждут") \
+	X(REMEDY_LONGER_SESSION, "raise session.timeout.ms of {0} above the time that a member is away or cut off", \
+	  "поднимите session.timeout.ms у {0} выше времени, на которое участник пропадает") \
+	X(COST_LONGER_SESSION, "a dead one is noticed later", "отказ заметят позже") \
 	X(REMEDY_AFTER_REBALANCE, "lower auto.commit.interval.ms, or make the processing repeatable: after a rebalance, {0} went on at its last commit", \
 	  "уменьшите auto.commit.interval.ms или сделайте обработку повторяемой: после перераспределения {0} продолжил с последней фиксации") \
-	X(REMEDY_TRANSACTION_ISR, "give __transaction_state more replicas, or lower transaction.state.log.min.isr at the price of fewer copies: the transactions of {0} need that many of its replicas in sync", \
-	  "добавьте реплик __transaction_state или уменьшите transaction.state.log.min.isr ценой меньшего числа копий: столько его синхронных реплик нужно транзакциям {0}") \
+	X(REMEDY_TRANSACTION_ISR, "give __transaction_state more replicas, or lower transaction.state.log.min.isr: the transactions of {0} need that many of its replicas in sync", \
+	  "добавьте реплик топику __transaction_state или уменьшите transaction.state.log.min.isr: транзакциям {0} нужно столько синхронных реплик") \
 	X(REMEDY_TRANSACTION_REPLICAS, "give __transaction_state 3 replicas, so that another broker can coordinate {0}; on a cluster that already has this topic, reassign its partitions", \
 	  "дайте __transaction_state 3 реплики, чтобы {0} мог координировать другой брокер; если этот топик уже создан, переназначьте его партиции") \
 	X(USUAL_NO_QUORUM, "keep a majority of the voters running and connected: 3 bear the loss of one, 5 that of two", \
 	  "держите большинство голосующих узлов в работе и на связи: 3 переносят потерю одного, 5 — двух") \
 	X(USUAL_ALREADY_UNCLEAN, "bring a replica back; unclean elections are already allowed, but the controller may wait for unclean.leader.election.interval.ms", \
 	  "верните одну из реплик; выбирать несинхронную уже разрешено, но контроллер может ждать unclean.leader.election.interval.ms") \
-	X(USUAL_NO_LEADER, "bring back a replica that was in sync, since only such a one may lead; unclean.leader.election.enable=true lets any other lead, at the price of lost records", \
-	  "верните реплику, которая была синхронной: только такая может стать лидером; unclean.leader.election.enable=true допускает любую ценой потери записей") \
+	X(COST_UNCLEAN, "an unclean election loses acknowledged records", \
+	  "при нечистых выборах теряются подтверждённые записи") \
+	X(COST_TRANSACTION_ISR, "with a lower minimum, the state of a transaction has fewer copies", \
+	  "при меньшем минимуме у состояния транзакции меньше копий") \
+	X(COST_AUTO_COMMIT, "an automatic commit may come before the processing, and a crash then loses records", \
+	  "автоматическая фиксация может опередить обработку, и тогда при аварии записи теряются") \
+	X(REMEDY_NO_REPLICA_RUNS, "bring back a replica of {0}: none of them was running", \
+	  "верните хотя бы одну реплику {0}: не работала ни одна") \
+	X(REMEDY_START_TIME, "give {0} more time to start, as with a longer delay of its liveness probe: it was killed {1} after its start, before it had answered", \
+	  "дайте {0} больше времени на запуск, например увеличьте задержку проверки живости: он был завершён через {1} после запуска, ещё ни разу не ответив") \
+	X(REMEDY_SATURATED, "add brokers or bandwidth, or lower the load: each of the {0} running brokers had to carry about {1} a second, and was limited to {2}", \
+	  "добавьте брокеров или пропускной способности либо снизьте нагрузку: на каждый работавший брокер (их {0}) приходилось около {1} в секунду при пределе {2}") \
+	X(USUAL_NO_LEADER, "bring back a replica of {0} that was in sync, since only such a one may lead; or let another one lead with unclean.leader.election.enable=true", \
+	  "верните реплику {0}, которая была синхронной: лидером может стать только такая; либо разрешите это другим через unclean.leader.election.enable=true") \
 	X(USUAL_BROKER_EXITED, "remove the cause that the broker's log names, and start it again", \
 	  "устраните причину, названную в логе брокера, и запустите его снова") \
 	X(USUAL_FAILED_LOG_DIR, "free or replace the disk, and restart the broker", \
@@ -132,8 +151,9 @@
 	  "уменьшите group.consumer.heartbeat.interval.ms на брокерах: переходящие партиции не читаются, пока новый участник {0} не обратится к координатору в очередной раз") \
 	X(REMEDY_IDLE_MEMBER, "keep every member of {0} polling, or close it: a rebalance waits up to max.poll.interval.ms for one that does not poll", \
 	  "запрашивайте записи каждым участником {0} постоянно либо закройте его: иначе перераспределение ждёт его до max.poll.interval.ms") \
-	X(REMEDY_FAIL_SOONER, "set {1} of {0} below {2}, if you prefer an error to a late success. Cost: those records fail", \
-	  "задайте {1} у {0} меньше {2}, если ошибка лучше запоздалого успеха; цена — эти записи не будут записаны") \
+	X(REMEDY_FAIL_SOONER, "set {1} of {0} below {2}, if you prefer an error to a late success", \
+	  "задайте {1} у {0} меньше {2}, если ошибка лучше запоздалого успеха") \
+	X(COST_FAIL_SOONER, "those records fail", "эти записи не будут записаны") \
 	X(USUAL_REBALANCE, "use a cooperative assignor or group.protocol=consumer, so that the members of {0} keep reading while a rebalance waits for the slowest one", \
 	  "задайте кооперативную стратегию или group.protocol=consumer, чтобы участники {0} продолжали читать, пока перераспределение ждёт самого медленного") \
 	X(USUAL_OPEN_TRANSACTION, "let the producer commit more often", \
@@ -144,14 +164,16 @@
 	  "почините сеть между {0} и брокерами или увеличьте предел: отказ был на этом участке") \
 	X(REMEDY_PREFERRED, "elect the preferred leaders with kafka-leader-election.sh, or let the controller do so sooner: with auto.leader.rebalance.enable, it checks every leader.imbalance.check.interval.seconds", \
 	  "выберите предпочтительных лидеров через kafka-leader-election.sh или пусть контроллер делает это чаще: при auto.leader.rebalance.enable он проверяет их раз в leader.imbalance.check.interval.seconds") \
-	X(REMEDY_ISR_CHURN, "raise replica.lag.time.max.ms and broker.session.timeout.ms above the length of a hiccup: a replica leaves the ISR when it lags or is silent for that long, or stops. Cost: writes wait longer for that replica", \
-	  "поднимите replica.lag.time.max.ms и broker.session.timeout.ms выше длины заминки: реплика покидает ISR, если столько отстаёт или молчит либо остановлена; цена — столько её будут ждать записи") \
+	X(REMEDY_ISR_CHURN, "raise replica.lag.time.max.ms and broker.session.timeout.ms above the length of a hiccup: a replica leaves the ISR when it lags or is silent for that long, or stops", \
+	  "поднимите replica.lag.time.max.ms и broker.session.timeout.ms выше длины заминки: реплика покидает ISR, если столько отстаёт или молчит либо остановлена") \
+	X(COST_ISR_CHURN, "writes wait longer for that replica", "столько её будут ждать записи") \
 	X(HINT_TIMEOUT_TOO_LITTLE, "no usual value of {0} meets the limit of {1}: about {2} would remain; avoid that fault, or raise the limit", \
 	  "ни одно обычное значение {0} не укладывается в предел {1}: останется около {2}; избегайте этого отказа или поднимите предел") \
 	X(HINT_NEVER_BACK, "{0} stalled at {1} and did not come back: see whether its program still ran, and its last lines in `kchaos logs`", \
 	  "{0}: простой начался в {1} и не закончился; проверьте, работала ли программа, и её последние строки в `kchaos logs`") \
-	X(REMEDY_LINGER, "let {0} send larger batches: small ones queue up, because the slowed broker answers one request after the other. Cost: delay for each record", \
-	  "укрупните пакеты {0}: мелкие скапливаются, потому что замедленный брокер отвечает на запросы по одному; цена — задержка каждой записи") \
+	X(REMEDY_LINGER, "let {0} send larger batches: small ones queue up, because the slowed broker answers one request after the other", \
+	  "укрупните пакеты {0}: мелкие скапливаются, потому что замедленный брокер отвечает на запросы по одному") \
+	X(COST_LINGER, "delay for each record", "задержка каждой записи") \
 	X(WAS_THROTTLED, "{0} throttled {1} from {2} {3} ({4}, or request_percentage)", \
 	  "{0} ограничивал {1} с {2} {3} ({4} или request_percentage)") \
 	X(THROTTLED_IN_ALL, "{0} was throttled by {1} for {2} in all: it exceeded a quota ({3}, or request_percentage)", \
@@ -182,18 +204,22 @@
 	  "{0}: ожидание кластера. {1}. Этой партиции нужны работающие реплики и большинство голосующих") \
 	X(REMEDY_THROTTLED, "raise the quota {1} of {0}, or lower its load; a quota counts for each broker, so it must suffice for one that has taken over partitions", \
 	  "увеличьте квоту {1} для {0} или снизьте нагрузку; квота действует на каждом брокере отдельно, и её должно хватать, когда брокер принял чужие партиции") \
-	X(REMEDY_QUEUE_FULL, "give the queue of {0} room for {1} more records (queue.buffering.max.messages and queue.buffering.max.kbytes): then one broker holds up only its own partitions. Cost: memory", \
-	  "добавьте в очередь {0} место ещё для {1} записей (queue.buffering.max.messages и queue.buffering.max.kbytes): тогда один брокер задержит только свои партиции; недостаток: расход памяти") \
-	X(REMEDY_FOLLOWER_READ, "remove client.rack from {0}, so that it reads from leaders. Cost: traffic between racks", \
-	  "уберите client.rack у {0}, чтобы он читал с лидеров; недостаток: трафик между стойками") \
-	X(REMEDY_POLL_OVERDUE, "raise max.poll.interval.ms of {0} above its longest time between two polls. Cost: a hung member keeps its partitions longer", \
-	  "задайте для {0} max.poll.interval.ms больше самой долгой паузы между запросами записей; недостаток: столько же зависший участник удерживает партиции") \
+	X(REMEDY_QUEUE_FULL, "give the queue of {0} room for {1} more records (queue.buffering.max.messages and queue.buffering.max.kbytes): then one broker holds up only its own partitions", \
+	  "добавьте в очередь {0} место ещё для {1} записей (queue.buffering.max.messages и queue.buffering.max.kbytes): тогда один брокер задержит только свои партиции") \
+	X(COST_QUEUE_FULL, "memory", "расход памяти") \
+	X(REMEDY_FOLLOWER_READ, "remove client.rack from {0}, so that it reads from leaders", \
+	  "уберите client.rack у {0}, чтобы он читал с лидеров") \
+	X(COST_FOLLOWER_READ, "traffic between racks", "трафик между стойками") \
+	X(REMEDY_POLL_OVERDUE, "raise max.poll.interval.ms of {0} above its longest time between two polls", \
+	  "задайте для {0} max.poll.interval.ms больше самой долгой паузы между запросами записей") \
+	X(COST_POLL_OVERDUE, "a hung member keeps its partitions longer", "столько же зависший участник удерживает партиции") \
 	X(REMEDY_SLOW_CONSUMER, "give {0} more members, up to one for each partition, or less work for each record: it works more slowly than records arrive", \
 	  "добавьте участников (не больше, чем партиций) или сократите обработку записи: {0} не успевает за потоком записей") \
 	X(REMEDY_BOOTSTRAP, "give {0} more brokers as bootstrap servers than can be down at once", \
 	  "укажите для {0} больше bootstrap-серверов, чем может отказать одновременно") \
-	X(REMEDY_BACKOFF, "shorten the backoff of followers, for which {0} waited. Cost: more requests while a leader is missing", \
-	  "сократите паузу фолловеров между попытками, которую ждал {0}; недостаток: больше запросов, пока нет лидера") \
+	X(REMEDY_BACKOFF, "shorten the backoff of followers, for which {0} waited", \
+	  "сократите паузу фолловеров между попытками, которую ждал {0}") \
+	X(COST_BACKOFF, "more requests while a leader is missing", "больше запросов, пока нет лидера") \
 	X(REMEDY_UNREACHABLE, "stop the broker that {0} cannot reach, or move its leaders: Kafka replaces no broker that still reaches the controller", \
 	  "остановите брокер, недоступный для {0}, или перенесите с него лидеров: Kafka не заменяет брокер, у которого есть связь с контроллером") \
 	X(REMEDY_STOP_ORDER, "stop brokers before controllers, and start controllers first: without an active controller, the shutdown of {0} hung, and its partitions got no new leaders", \

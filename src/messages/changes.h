@@ -28,8 +28,9 @@
 	  "до самого конца ни один брокер не пропадал, поэтому перезапуск не измерен") \
 	X(SKIP_UNFINISHED, "a member was killed before it had finished a record that it had committed already", \
 	  "участник был завершён, не обработав запись, смещение которой уже зафиксировал") \
-	X(NEXT_SKIP_UNFINISHED, "store each offset of {0} only after processing. Cost: a record may come again after a crash", \
-	  "сохраняйте каждое смещение {0} только после обработки. Недостаток: после сбоя запись может прийти снова") \
+	X(NEXT_SKIP_UNFINISHED, "store each offset of {0} only after processing", \
+	  "сохраняйте каждое смещение {0} только после обработки") \
+	X(COST_SKIP_UNFINISHED, "a record may come again after a crash", "после сбоя запись может прийти снова") \
 	X(SECTION_CHANGES, "Changes in the cluster", "Изменения в кластере") \
 	X(SECTION_ASKED, "What was asked", "О чём спрашивали") \
 	X(VOTER_LOST, "{0} has a new directory id and no longer votes", \

@@ -14,6 +14,8 @@
 	X(EXIT_REPEATED, "{0}, and {1} more {1:time|times} until {2}", "{0} и ещё {1} {1:раз|раза|раз} до {2}") \
 	X(EXIT_STARTED_AGAIN, "{0}; started again at {1}", "{0}; снова запущен на отметке {1}") \
 	X(EXIT_STAYED_DOWN, "{0}; it stayed down", "{0}; больше не запускался") \
+	X(EXIT_WHILE_STARTING, "it was still starting, {0} after its start; {1}", \
+	  "он ещё запускался, с момента старта прошло {0}; {1}") \
 	X(EXIT_CAUSE, "its log says: {0}", "в его логе: «{0}»") \
 	X(EXIT_NO_LOG, "no line of its log was recorded", "его лог не сохранён") \
 	X(EXIT_LAST_LINES, "Last log lines of {0}", "Последние строки лога {0}") \

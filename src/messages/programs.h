@@ -106,6 +106,9 @@
 	  "выводит ошибки") \
 	X(LANE_PROGRAM, "program", "программа") \
 	X(LANE_SERVICE, "service", "сервис") \
+	X(LANE_CONNECTOR, "connector", "коннектор") \
+	X(LANE_CONNECTOR_FAILED, "failed", "упал") \
+	X(LANE_CONNECTOR_UNASSIGNED, "without a worker", "без исполнителя") \
 	X(LANE_GROUP, "group", "группа") \
 	X(LANE_TOPIC, "topic", "топик") \
 	X(LANE_WORKS_AGAIN, "{0} works again", "{0} снова работает") \

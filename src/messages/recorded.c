@@ -25,6 +25,7 @@ static const struct recorded_row {
 	{"it would have the same *", "у него был бы тот же {0}"},
 	{"it ended by itself", "он завершился сам"},
 	{"it did not join the groups of the first", "он не вошёл в группы первого"},
+	{"Connect gives it no task of a worker that has just stopped", "Connect не передаёт ему задачи только что остановленного исполнителя"},
 	{"it is no container", "это не контейнер"},
 	{"the application has written to none of its topics", "приложение не писало в свои топики"},
 	{"no program or client service of the application is running", "ни одна программа и ни один сервис приложения не работают"},

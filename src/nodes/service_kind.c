@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/word_list.h"
+#include "nodes/mentions.h"
 #include "stores/store.h"
 
 /* The names of their images. */
@@ -76,6 +77,62 @@ bool service_is_store(const struct compose *c, const struct service *s)
 {
 	return (service_is_database(s) || service_store_use(s) != STORE_IS_BESIDE) &&
 	       !service_is_awaited_to_end(c, s);
+}
+
+static bool words_start_connect(const struct text_list *words)
+{
+	static const char *const starters[] = {
+		"connect-distributed", "connect-standalone", "cli.ConnectDistributed",
+		"cli.ConnectStandalone", "kafka_connect_run.sh"};
+
+	for (size_t i = 0; i < words->len; i++)
+		for (size_t k = 0; k < ARRAY_LEN(starters); k++)
+			if (strstr(words->items[i], starters[k]))
+				return true;
+	return false;
+}
+
+/* The images of Confluent and Debezium, and those built on them, do not start without that variable. */
+static bool service_is_connect(const struct service *s)
+{
+	return service_env(s, "CONNECT_CONFIG_STORAGE_TOPIC", NULL) ||
+	       service_env(s, "CONFIG_STORAGE_TOPIC", NULL) ||
+	       words_start_connect(&s->spec.cmd) ||
+	       words_start_connect(&s->spec.entrypoint);
+}
+
+/* The port that follows the first of these signs, and a host if the sign ends a scheme; 0: there is none. */
+static int text_port_after(const char *text, const char *sign)
+{
+	const char *at = strcasestr(text, sign);
+	long port;
+
+	if (!at)
+		return 0;
+	at += strlen(sign);
+	if (str_ends(sign, "//")) {
+		at += strcspn(at, ":\n");
+		at += *at == ':';
+	}
+	port = strtol(at, NULL, 10);
+	return port > 0 && port <= UINT16_MAX ? (int)port : 0;
+}
+
+int service_connect_port(const struct service *s)
+{
+	enum { CONNECT_USUAL_PORT = 8083 };
+	static const char *const signs[] = {"listeners=http://",
+					    "rest_port=", "rest.port="};
+	char *text;
+	int port = 0;
+
+	if (!service_is_connect(s))
+		return 0;
+	text = service_config_text(s);
+	for (size_t i = 0; !port && i < ARRAY_LEN(signs); i++)
+		port = text_port_after(text, signs[i]);
+	free(text);
+	return port ? port : CONNECT_USUAL_PORT;
 }
 
 bool service_is_kafka_ui(const struct service *s)

@@ -17,6 +17,9 @@ bool service_is_proxy(const struct service *s);
 bool service_is_store(const struct compose *c, const struct service *s);
 bool service_is_awaited_to_end(const struct compose *c, const struct service *s);
 
+/* The port of its REST API, if it is a worker of Kafka Connect; else 0. */
+int service_connect_port(const struct service *s);
+
 bool service_is_kafka_ui(const struct service *s);
 /* That, a registry or a monitor. */
 bool service_is_tool(const struct service *s);

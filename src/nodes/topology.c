@@ -253,6 +253,7 @@ static void add_aux_services(const struct compose *c, struct topology *out,
 			continue;
 		n->container = xstrdup(s->container);
 		n->is_store = service_is_store(c, s);
+		n->connect_port = service_connect_port(s);
 	}
 	for (size_t i = 0; i < c->left_out.len; i++) {
 		const struct text_pair *left = &c->left_out.items[i];

@@ -357,6 +357,7 @@ static const struct json_member aux_service_rows[] = {
 	MEMBER(TEXT, struct node, missing_service),
 	MEMBER(TEXT, struct node, missing_image),
 	MEMBER_OPTIONAL(BOOL, struct node, is_store),
+	MEMBER_OPTIONAL(INT32, struct node, connect_port),
 	MEMBER_END};
 static const struct json_layout aux_service_layout = {sizeof(struct node),
 						      aux_service_rows};

@@ -22,8 +22,9 @@ enum { MAX_HEADER_BYTES = 64 * 1024 * 1024 };
 /* If events have equal times, those of the first streams come first, so that a cause is before
  * its observation. */
 static const char *const event_streams[] = {
-	"events.jsonl",  "engine.jsonl", "observer.jsonl",  "load.jsonl",
-	"watched.jsonl", "health.jsonl", "user-data.jsonl", "instrument.jsonl"};
+	"events.jsonl",    "engine.jsonl",  "observer.jsonl",
+	"load.jsonl",      "watched.jsonl", "health.jsonl",
+	"user-data.jsonl", "connect.jsonl", "instrument.jsonl"};
 
 bool run_dir_exists(const char *dir)
 {

@@ -5,9 +5,10 @@
 #include "base/mem.h"
 #include "model/plan/path.h"
 #include "model/plan/program.h"
+#include "model/run/client_habits.h"
 #include "record/service_log.h"
 
-/* Without the clients of ignored services. `waits` (or NULL) learns their groups. */
+/* Without the clients of ignored services, and those of Connect itself. `waits` (or NULL) learns their groups. */
 static struct live_traffic application_traffic(const struct running_scenario *r,
 					       struct client_waits *waits)
 {
@@ -17,7 +18,9 @@ static struct live_traffic application_traffic(const struct running_scenario *r,
 	if (r->capture)
 		t = decoder_live(r->capture->decoder);
 	for (size_t i = 0; i < t.n_clients; i++)
-		if (plan_ignores(r->plan, t.clients[i].service))
+		if (plan_ignores(r->plan, t.clients[i].service) ||
+		    client_is_of_worker(r->topology, t.clients[i].service,
+					t.clients[i].client_id))
 			*GROW(ignored.clients, ignored.n_clients) = t.clients[i];
 		else
 			t.clients[kept++] = t.clients[i];
@@ -138,7 +141,8 @@ bool running_clients_have_started(struct running_scenario *r, struct strbuf *see
 		strbuf_addf(seen, "%s is starting again", running_restarting_service(r));
 		return false;
 	}
-	return client_waits_started(&r->client_waits, r->view.watched,
+	return running_connectors_have_started(r, seen) &&
+	       client_waits_started(&r->client_waits, r->view.watched,
 				    plan_needs_reader(r->plan), clock_now(&r->clock),
 				    seen);
 }

@@ -5,6 +5,8 @@
 
 /* The application has started when nothing was new for this time. */
 #define NO_NEWS_NS (5 * NS_PER_S)
+/* Changes of a group's offsets within this time may be of one commit. */
+#define ONE_COMMIT_NS (500 * NS_PER_MS)
 
 enum awaited_work { AWAITED_WRITE, AWAITED_FETCH, AWAITED_COMMIT };
 
@@ -23,6 +25,8 @@ struct awaited_client {
 	/* of a group: records so far, and whether it has none to commit */
 	int64_t committed;
 	bool is_caught_up;
+	/* of a group: two of its commits came as close as those of most clients */
+	bool commits_often;
 	/* the longest time limit that it has outlasted since `last_ns` */
 	int64_t outlasted_ns;
 };
@@ -107,6 +111,21 @@ void client_waits_skip_groups(struct client_waits *c, const struct live_client *
 			text_list_add(&c->unawaited_groups, l->groups.items[i]);
 }
 
+/* It fetches only while it processes, so its commits are not awaited. Connect is often set to commit more often. */
+static void client_waits_note_rare_commits(struct client_waits *c,
+					   const struct live_client *l)
+{
+	bool is_often = false;
+
+	for (size_t i = 0; client_id_task(l->client_id) && i < c->len; i++)
+		is_often |= c->at[i].commits_often &&
+			    text_list_has(&l->groups, c->at[i].origin);
+	if (!is_often)
+		client_waits_skip_groups(c, l);
+	for (size_t i = 0; is_often && i < l->groups.len; i++)
+		text_list_remove(&c->unawaited_groups, l->groups.items[i]);
+}
+
 void client_waits_update(struct client_waits *c, const struct live_traffic *t,
 			 const struct watched *w, int64_t now_ns)
 {
@@ -117,9 +136,8 @@ void client_waits_update(struct client_waits *c, const struct live_traffic *t,
 		c->news_ns = now_ns;
 	c->n_known = n_known;
 	for (size_t i = 0; i < t->n_clients; i++) {
-		/* It commits rarely, and fetches only while it processes. */
-		if (client_id_is_streams(t->clients[i].client_id))
-			client_waits_skip_groups(c, &t->clients[i]);
+		if (client_commit_ns(t->clients[i].client_id) > AUTO_COMMIT_NS)
+			client_waits_note_rare_commits(c, &t->clients[i]);
 		client_waits_note(c, &t->clients[i], i, AWAITED_WRITE);
 		client_waits_note(c, &t->clients[i], i, AWAITED_FETCH);
 	}
@@ -130,8 +148,12 @@ void client_waits_update(struct client_waits *c, const struct live_traffic *t,
 		if (g->committed.total == 0)
 			continue;
 		a = client_waits_find(c, AWAITED_COMMIT, i, g->name);
-		if (g->committed.total != a->committed)
+		if (g->committed.total != a->committed) {
+			a->commits_often |= a->last_ns &&
+					    now_ns - a->last_ns > ONE_COMMIT_NS &&
+					    now_ns - a->last_ns < 2 * AUTO_COMMIT_NS;
 			awaited_set_last(a, now_ns);
+		}
 		a->committed = g->committed.total;
 		a->is_caught_up = watched_lag(g, w) == 0;
 	}

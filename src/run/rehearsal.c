@@ -201,7 +201,8 @@ static int rehearsal_check_ids(const struct workload_plan *w, struct err *e)
 static int rehearsal_judge(struct running_scenario *r, enum fact_id why, struct err *e)
 {
 	if (load_check_programs(r->load, e) < 0 ||
-	    service_watch_check(&r->services, true, e) < 0)
+	    service_watch_check(&r->services, true, e) < 0 ||
+	    running_check_connectors(r, e) < 0)
 		return -1;
 	if (why != FACT_UNTIL)
 		return err_set(

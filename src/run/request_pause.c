@@ -6,7 +6,7 @@
 #include "model/run/watched.h"
 
 #define PAUSE_LOOK_NS (100 * NS_PER_MS)
-/* A group that has not committed for so long is not going to. */
+/* A group that has not committed within this time is not going to. */
 #define PAUSE_SILENCE_NS  (2 * AUTO_COMMIT_NS + 2 * NS_PER_S)
 #define PAUSE_CATCH_UP_NS (180 * NS_PER_S)
 

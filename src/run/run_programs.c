@@ -7,13 +7,14 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "connect/connect_watch.h"
 #include "model/plan/program.h"
 #include "model/run/client_habits.h"
 #include "model/run/watched.h"
 #include "observe/offset_watch.h"
 
 #define APPEAR_NS   (60 * NS_PER_S)
-#define CATCH_UP_NS (60 * NS_PER_S)
+#define CATCH_UP_NS (CONNECT_COMMIT_NS + AUTO_COMMIT_NS)
 /* More than two intervals of automatic commits. */
 #define NO_COMMIT_NS (12 * NS_PER_S)
 #define LOOK_NS      (100 * NS_PER_MS)
@@ -193,14 +194,14 @@ bool running_traffic_holds(struct running_scenario *r, const char *kind, const c
 
 /* ---- after the last phase ---- */
 
-/* Kafka Streams commits more rarely than NO_COMMIT_NS, and fetches only while it processes. */
-static bool group_is_working_streams(struct running_scenario *r, const char *group)
+/* Kafka Streams and Connect commit more rarely than NO_COMMIT_NS, and fetch only while they process. */
+static bool group_works_without_commits(struct running_scenario *r, const char *group)
 {
 	struct live_traffic t = running_copy_traffic(r);
 	bool is = false;
 
 	for (size_t i = 0; i < t.n_clients; i++)
-		is |= client_id_is_streams(t.clients[i].client_id) &&
+		is |= client_commit_ns(t.clients[i].client_id) > AUTO_COMMIT_NS &&
 		      text_list_has(&t.clients[i].groups, group) &&
 		      t.clients[i].fetched_ns > clock_now(&r->clock) - 2 * NS_PER_S;
 	live_traffic_release(&t);
@@ -219,8 +220,8 @@ static int64_t groups_behind(struct running_scenario *r, bool *is_busy)
 		int64_t lag = watched_lag(g, r->watched_before);
 
 		all += lag;
-		*is_busy |= lag > 0 &&
-			    (g->is_rebalancing || group_is_working_streams(r, g->name));
+		*is_busy |= lag > 0 && (g->is_rebalancing ||
+					group_works_without_commits(r, g->name));
 	}
 	watched_free(now);
 	return all;
@@ -305,6 +306,8 @@ void running_stop_watch(struct running_scenario *r)
 {
 	offset_watch_stop(r->offsets);
 	r->offsets = NULL;
+	connect_watch_stop(r->connect);
+	r->connect = NULL;
 	watched_free(r->watched_before);
 	watched_free(r->watched_at_start);
 	watched_free(r->watched_at_fault);

@@ -48,7 +48,7 @@ enum run_ending {
 
 /* invariants.c */
 struct invariant_watch {
-	/* They have held before the first fault, when so many clients had ended. */
+	/* They have held before the first fault; the number of clients that had ended by then. */
 	bool has_baseline;
 	size_t ended_at_baseline;
 	/* Something was done since they last ran. */
@@ -78,6 +78,7 @@ struct running_scenario {
 	struct run_capture *capture;       /* run_capture.h; NULL: none */
 	struct run_health *health;         /* run_health.h; NULL: none */
 	struct user_data_watch *user_data; /* run_user_data.h; NULL: none */
+	struct connect_watch *connect;     /* NULL: the project has no worker */
 	struct load *load;
 	/* the user's groups and topics, and their state when the current wait began */
 	struct offset_watch *offsets;
@@ -251,6 +252,14 @@ void running_free_cold_starts(struct running_scenario *r);
 bool running_service_keeps_ending(const struct running_scenario *r, const struct node *n);
 /* One that is not yet past the point at which it ended; or NULL. */
 const char *running_restarting_service(const struct running_scenario *r);
+
+/* ---- run_connect.c: nothing happens unless the project has a worker of Kafka Connect ---- */
+
+/* Starts the watch, and waits until each worker responds, so that the set-up can register connectors. */
+int running_await_connect(struct running_scenario *r, struct err *e);
+bool running_connectors_have_started(struct running_scenario *r, struct strbuf *seen);
+/* Fails if one has failed. */
+int running_check_connectors(struct running_scenario *r, struct err *e);
 
 /* ---- user_setup.c: the commands under `setup`, after load_start() ---- */
 

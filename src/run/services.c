@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/utf8.h"
+#include "connect/connect_watch.h"
 #include "fault/action.h"
 #include "model/kafka/log_cause.h"
 #include "model/plan/program.h"
@@ -99,8 +100,14 @@ static void require_of_actions(const struct service_watch *w,
 
 int service_watch_require(const struct service_watch *w, struct err *e)
 {
+	const struct topology *t = cluster_topology(w->cluster);
+
 	if (w->plan->all_services)
 		cluster_want_all_services(w->cluster);
+	for (size_t i = 0; i < t->n_aux_services; i++)
+		if (connect_is_watched(w->plan, &t->aux_services[i]))
+			cluster_publish_port(w->cluster, &t->aux_services[i],
+					     t->aux_services[i].connect_port);
 	for (size_t i = 0; i < w->plan->n_phases; i++)
 		require_of_actions(w, w->plan->phases[i].actions,
 				   w->plan->phases[i].n_actions);

@@ -273,6 +273,8 @@ static int setup_load(struct running_scenario *r, struct err *e)
 	/* the plan is complete now */
 	if (running_write_header(r, e) < 0 || running_start_watch(r, e) < 0)
 		return -1;
+	if (running_await_connect(r, e) < 0)
+		return setup_failed(r, e);
 	r->load = load_start(r->plan, r->topology, &r->clock, r->record, r->header.run_id,
 			     e);
 	if (!r->load)

@@ -1,6 +1,8 @@
 #include "analyse/application/application.h"
 
 #include "analyse/application/acceptance.h"
+#include "analyse/application/connectors.h"
+#include "analyse/application/problem_signs.h"
 #include "analyse/findings/phase_name.h"
 #include "base/mem.h"
 #include "base/secret.h"
@@ -322,15 +324,19 @@ void find_application(struct findings *f, const struct records *records)
 	f->application = a = xcalloc(1, sizeof(*a));
 	for (size_t i = 0; i < f->capture->n_clients; i++)
 		application_add_captured(f, a, &f->capture->clients[i]);
+	find_connectors(f, a);
 	find_replay_problems(f, a);
 	find_record_problems(f, a);
+	find_poisoned_connectors(f, a);
 	find_poisoned_readers(f, a);
 	find_client_returns(f, a);
+	find_failed_connectors(f, a);
 	find_failovers(f, a);
 	find_deployment_warnings(f, a);
 	find_frameworks(f, a);
 	find_buffered_requests(f, records, a);
 	find_problem_logs(f, a);
+	find_problem_signs(f, a);
 	find_checklist(f, a);
 	for (size_t i = 0; i < a->n_clients; i++)
 		if (a->clients[i].seen)
@@ -353,6 +359,7 @@ void application_release(struct findings *f)
 	}
 	for (size_t i = 0; i < a->n_checklist; i++)
 		free(a->checklist[i].untried_clients);
+	connectors_release(a);
 	free(a->acceptances);
 	free(a->checklist);
 	free(a->clients);

@@ -53,8 +53,10 @@ struct client_problem {
 	bool is_outside_kafka;
 	/* The run shows that it waits for its sends, has a topic of dead letters, or readers that skip repetitions. */
 	bool has_usual_fix;
-	/* Of skipped ids: no fault of that time can have made its work fail, and it has logged no error. */
+	/* Its kind names a cause, but the run has no sign of that (problem_signs.h). */
 	bool is_unexplained;
+	/* Of a client that did not come back: its process still logged errors at the end. */
+	bool keeps_failing;
 	/* records or ids; 0: it is not about them */
 	uint64_t count;
 	/* how many of them a deployment has caused */
@@ -64,6 +66,14 @@ struct client_problem {
 	struct message text;
 	/* The error that its process has newly logged at that time; or none. */
 	struct message log_line;
+	/* The observation that shows its cause: its name, or NULL; and its sentence, or none. */
+	const char *sign;
+	struct message seen;
+	/* The ids that show it, and the stage that lacks or repeats them; NULL: it is known otherwise. */
+	const struct arrival_finding *ids;
+	size_t stage;
+	/* of a connector; or NULL */
+	const struct connector_span *failure;
 	/* On a path with branches: the stage that has the damage; else none. */
 	struct message place;
 };
@@ -86,6 +96,8 @@ struct application_client {
 	int32_t service;
 	const char *program;
 	enum framework framework;
+	/* The connector whose task it is, if a worker has reported that; else NULL. */
+	const struct connector_finding *connector;
 	/* its longest standstill, without the time that kchaos kept it down; empty: none */
 	struct span still;
 	enum comeback comeback;
@@ -102,6 +114,7 @@ struct application_client {
 	/* With acks=0: the lost ids beyond the records that the capture saw it send in vain. */
 	uint64_t lost_unseen;
 	struct record_ref unseen_example;
+	size_t unseen_stage;
 	/* The records that it has lost beyond one for each lost request. */
 	uint64_t lost_further_copies;
 	struct client_problem *problems;
@@ -148,6 +161,8 @@ struct application {
 	struct message buffered;
 	struct application_client *clients;
 	size_t n_clients;
+	struct connector_finding *connectors;
+	size_t n_connectors;
 	/* what the run could not show */
 	struct message *unseen;
 	size_t n_unseen;

@@ -54,6 +54,17 @@ static void writer_note_buffering(const struct workload_plan *w,
 						PROBLEM_UNCHECKED_SEND;
 }
 
+/* The ids were seen in a table before their first topic. */
+static bool path_has_outbox(const struct workload_plan *w)
+{
+	for (size_t i = 0; i < w->n_arrives; i++)
+		if (w->arrives[i].kind == STAGE_TOPIC &&
+		    stage_source(w, i) == FROM_REQUEST &&
+		    stage_parent(w, i) != FROM_REQUEST)
+			return true;
+	return false;
+}
+
 /* Losses make the question needless, unless they are accepted as another bug. */
 static bool losses_outweigh_buffering(const struct findings *f,
 				      const struct arrival_finding *ids,
@@ -91,7 +102,8 @@ static void workload_judge_buffering(const struct findings *f, size_t workload,
 			      ids ? MESSAGE_PLAIN(APP_BUFFERED_NOT_KILLED)
 				  : MESSAGE_PLAIN(APP_BUFFERED_NO_IDS));
 	/* A mirror has them in another Kafka. */
-	if (!replacement_has(&f->run->header.replacement, REPLACED_OTHER_KAFKA, NULL))
+	if (!replacement_has(&f->run->header.replacement, REPLACED_OTHER_KAFKA, NULL) &&
+	    !path_has_outbox(&f->run->header.plan.workloads[workload]))
 		client_add_problem(writer, PROBLEM_UNCHECKED_SEND, 0, a->buffered)
 			->is_risk = true;
 }

@@ -5,6 +5,7 @@
 #include "analyse/application/application_times.h"
 #include "analyse/application/arrivals.h"
 #include "analyse/application/poisoned.h"
+#include "analyse/application/problem_signs.h"
 #include "analyse/application/readers.h"
 #include "analyse/application/stalls.h"
 #include "analyse/application/subject.h"
@@ -73,7 +74,7 @@ static struct topic_users topic_users_of(struct application *a, const char *topi
 			 : text_list_has(&s->topics_read, topic) &&
 				     stage_may_be_of(to, s) &&
 				     (client_commits(s) ||
-				      client_id_is_streams(s->client_id))))
+				      client_commit_ns(s->client_id) > AUTO_COMMIT_NS)))
 			topic_users_add(&u, &a->clients[i], topic);
 	}
 	return u;
@@ -150,6 +151,13 @@ static struct record_ref hop_lost_example(const struct hop *h, unsigned traits)
 		    : (struct record_ref){0};
 }
 
+static struct client_problem *hop_own(const struct hop *h, struct client_problem *p)
+{
+	p->ids = h->ids;
+	p->stage = h->to;
+	return p;
+}
+
 /* Notes how much of the problem a deployment has caused. */
 static void hop_mark_deployment(const struct hop *h, enum damage_kind kind,
 				struct client_problem *p)
@@ -177,7 +185,7 @@ static void hop_add_unchecked(const struct hop *h, uint64_t n)
 		PROBLEM_UNCHECKED_SEND, n,
 		MESSAGE(APP_UNCHECKED, n, arrival_stage_name(h->w, h->to)));
 
-	p->has_usual_fix = waits;
+	hop_own(h, p)->has_usual_fix = waits;
 	p->example = hop_lost_example(h, ACTION_REFUSES_WRITES);
 	if (h->source == FROM_REQUEST)
 		hop_mark_deployment(h, DAMAGE_LOST, p);
@@ -209,7 +217,7 @@ static void hop_judge_copies(const struct hop *h)
 	p = u->duplicated ? client_add_problem(u->first, PROBLEM_RESENT, again,
 					       MESSAGE(APP_RESENT, again))
 			  : client_add_duplicates(u->first, stage->duplicated);
-	p->is_risk = h->ids->tally.duplicated == h->ids->redelivered;
+	hop_own(h, p)->is_risk = h->ids->tally.duplicated == h->ids->redelivered;
 	p->example = stage_duplicated_example(stage);
 }
 
@@ -235,6 +243,7 @@ static uint64_t hop_judge_writers(const struct hop *h)
 	if (u->acks == USED_ACKS_0 && u->has_one_origin && lost > in_vain) {
 		u->first->lost_unseen += lost - in_vain;
 		u->first->unseen_example = hop_lost_example(h, ACTION_KILLS);
+		u->first->unseen_stage = h->to;
 	}
 	u->first->lost_further_copies += captured - in_vain;
 	if (u->are_acks_seen && lost > explained)
@@ -268,20 +277,9 @@ static uint64_t stage_lost_with_reader(const struct findings *f,
 
 	for (size_t i = 0; i < ids->n_groups; i++) {
 		const struct damage *d = &ids->groups[i].damage;
-		struct span soon = {d->from_ns,
-				    ns_min(d->to_ns + ID_IN_QUEUE_NS, f->end_ns)};
-		bool has_failed = d->action >= 0 &&
-				  action_fails_processing(&f->actions[d->action]);
-		bool is_killed =
-			client_next_touched_ns(f, reader, soon.from_ns) < soon.to_ns ||
-			(d->action >= 0 &&
-			 (ids_has(&f->actions[d->action].nodes, reader->service) ||
-			  f->actions[d->action].traits & ACTION_STOPS_CLIENTS));
 
-		if (has_failed)
-			soon.to_ns = d->to_ns + CLIENT_REACTS_NS;
 		if (ids->groups[i].stage == s && d->kind == DAMAGE_LOST &&
-		    (client_exit_in(f, reader, soon) || (is_killed && !has_failed)))
+		    client_ended_with_ids(f, reader, d))
 			n += d->records;
 	}
 	return n;
@@ -290,23 +288,6 @@ static uint64_t stage_lost_with_reader(const struct findings *f,
 static struct message hop_branch(const struct hop *h)
 {
 	return path_has_branches(h->w) ? arrival_stage_name(h->w, h->to) : MESSAGE_NONE;
-}
-
-/* Has a fault of the time of a loss hit another service, or what a reader works with? */
-static bool hop_work_was_disturbed(const struct hop *h)
-{
-	for (size_t i = 0; i < h->ids->n_groups; i++) {
-		const struct damage *d = &h->ids->groups[i].damage;
-		const struct action_finding *a = d->action >= 0
-							 ? &h->f->actions[d->action]
-							 : NULL;
-
-		if (a && h->ids->groups[i].stage == h->to && d->kind == DAMAGE_LOST &&
-		    (action_fails_processing(a) ||
-		     (a->nodes.len && is_aux_service(a->nodes.id[0]))))
-			return true;
-	}
-	return false;
 }
 
 static void hop_add_reader_problem(const struct hop *h, struct application_client *c,
@@ -325,8 +306,7 @@ static void hop_add_reader_problem(const struct hop *h, struct application_clien
 		h, kind == PROBLEM_SKIPPED ? ACTION_FAILS_DATABASE | ACTION_RUNS_COMMAND
 					   : ACTION_KILLS | ACTION_STOPS_GRACEFULLY |
 						     ACTION_STOPS_CLIENTS);
-	p->is_unexplained = kind == PROBLEM_SKIPPED && !hop_work_was_disturbed(h);
-	p->has_usual_fix = kind == PROBLEM_SKIPPED && h->ids->set_aside;
+	hop_own(h, p)->has_usual_fix = kind == PROBLEM_SKIPPED && h->ids->set_aside;
 	p->place = hop_branch(h);
 }
 
@@ -463,9 +443,10 @@ static void hop_judge(struct hop *h)
 	else if (lost && !path_first_topic(h->w))
 		application_add_unseen(h->a, MESSAGE_PLAIN(APP_UNSEEN_WHERE));
 	else if (lost && to->kind == STAGE_TABLE && !to->is_unplaced)
-		client_add_problem(
-			hop_table_writer(h), PROBLEM_UNCHECKED_WRITE, lost,
-			MESSAGE(APP_UNCHECKED_WRITE, arrival_stage_name(h->w, h->to)))
+		hop_own(h, client_add_problem(hop_table_writer(h),
+					      PROBLEM_UNCHECKED_WRITE, lost,
+					      MESSAGE(APP_UNCHECKED_WRITE,
+						      arrival_stage_name(h->w, h->to))))
 			->example = hop_lost_example(h, ACTION_FAILS_DATABASE);
 	if (h->ids->stages[h->to].is_emptied && !stage_is_last(h->w, h->to))
 		application_add_unseen(h->a, MESSAGE(APP_UNSEEN_EMPTIED,

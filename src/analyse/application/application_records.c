@@ -142,6 +142,10 @@ void find_record_problems(const struct findings *f, struct application *a)
 
 			p->has_usual_fix |= p->kind == PROBLEM_RESENT &&
 					    ids_lose_duplicates(f, a);
+			if (p->kind == PROBLEM_ACKS && c->lost_unseen) {
+				p->ids = findings_arrivals(f, c->unseen_example.workload);
+				p->stage = c->unseen_stage;
+			}
 			if (p->count && !p->example.kind)
 				p->example = client_example(c, p);
 		}

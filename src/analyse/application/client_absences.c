@@ -119,6 +119,48 @@ static bool writer_may_be_idle(const struct absence_case *x)
 	return x->may_be_idle;
 }
 
+/* Has one of the group's topics got a record? */
+static bool group_got_input(const struct findings *f, const struct watch_finding *g,
+			    struct span s)
+{
+	for (size_t i = 0; i < g->topics.len; i++) {
+		const struct watch_finding *t = findings_watch(f, g->topics.items[i],
+							       false);
+
+		for (size_t k = 0; t && k < t->n_growth; k++)
+			if (t->growth[k].at_ns > s.from_ns &&
+			    t->growth[k].at_ns < s.to_ns)
+				return true;
+	}
+	return false;
+}
+
+/* The writer passes on what it reads, and its input had dried up, for example because the service before it has crashed. */
+static bool writer_had_no_input(const struct absence_case *x)
+{
+	const struct captured_client *seen = x->c->seen;
+	struct span later = {x->span.from_ns + CLIENT_REACTS_NS, x->span.to_ns};
+	bool has_group = false;
+
+	for (size_t i = 0; seen && i < seen->n_pauses; i++)
+		if (seen->pauses[i].is_of_fetches &&
+		    seen->pauses[i].outage.to_ns >= later.to_ns &&
+		    seen->pauses[i].outage.from_ns < later.to_ns - READER_SILENCE_NS)
+			return false;
+	for (size_t i = 0; !x->group && i < x->f->n_watches; i++) {
+		const struct watch_finding *g = &x->f->watches[i];
+
+		if (!g->is_group || !g->is_measured || !client_is_member(x->c, g->name))
+			continue;
+		if (watch_lag_within(g, (struct span){later.to_ns - READER_SILENCE_NS,
+						      later.to_ns}) ||
+		    group_got_input(x->f, g, later))
+			return false;
+		has_group = true;
+	}
+	return has_group;
+}
+
 /* Kafka was not whole for long enough. A member may, for example, still wait for the session of a dead one to expire. */
 static bool absence_ended_too_soon(const struct absence_case *x)
 {
@@ -217,6 +259,8 @@ static const struct absence_rule {
 	{RULE(absence_is_short, "design-outbox"), COMEBACK_YES, NULL},
 	{RULE(writer_may_be_idle, "design-outbox, edited"), COMEBACK_UNKNOWN,
 	 say_may_be_idle},
+	{RULE(writer_had_no_input, "worker-without-input"), COMEBACK_UNKNOWN,
+	 say_may_be_idle},
 	{RULE(absence_ended_too_soon, "planted-clients, edited"), COMEBACK_UNKNOWN,
 	 say_too_soon},
 	{RULE(member_was_kept_out, "planted-clients, edited"), COMEBACK_UNKNOWN,
@@ -243,8 +287,11 @@ static struct span absence_ending_span(const struct absence_case *x)
 static void client_judge_absence(struct application_client *c, struct absence_case x)
 {
 	const struct absence_rule *row = absence_rules;
-	struct span ending = absence_ending_span(&x);
+	struct span ending;
 
+	if (c->is_poisoned && x.span.from_ns < findings_poison_ns(x.f))
+		x.span.to_ns = ns_min(x.span.to_ns, findings_poison_ns(x.f));
+	ending = absence_ending_span(&x);
 	x.exit = client_exit_in(x.f, c, ending);
 	x.finished_ns = client_finished_ns(x.f, c, ending);
 	x.by_length = comeback_after(

@@ -122,7 +122,7 @@ static const char *stage_topic_before(const struct workload_plan *w, size_t stag
 	return w->arrives[stage].is_unplaced ? path_first_topic(w) : NULL;
 }
 
-/* When the topic had got so many records; NEVER: it has not. */
+/* When the topic reached this number of records; NEVER: it did not. */
 static int64_t topic_grown_ns(const struct watch_finding *w, int64_t records)
 {
 	size_t low = 0, high = w->n_growth;

@@ -13,7 +13,7 @@ int64_t findings_poison_ns(const struct findings *f)
 	return NEVER;
 }
 
-/* A reader that keeps up has at most so many records that it has not committed. */
+/* The most uncommitted records of a reader that keeps up. */
 enum { RECORDS_IN_HAND = 10 };
 
 /* Its lag right after its last commits before an instant. */

@@ -4,6 +4,7 @@
 #include "analyse/application/arrivals.h"
 #include "analyse/application/durations.h"
 #include "base/mem.h"
+#include "base/str.h"
 #include "model/kafka/log_cause.h"
 
 enum { PROBLEM_LINE_CHARS = 300 };
@@ -57,8 +58,43 @@ static void client_read_log(const struct findings *f, const struct application_c
 	free(program.name);
 }
 
+/* "kafka2:9092: Disconnected" */
+static bool line_misses_broker(const struct topology *t, const char *line)
+{
+	bool names_broker = false;
+
+	for (size_t i = 0; i < t->len && str_mentions(line, "connect"); i++) {
+		char *inside = xasprintf("%s:", t->nodes[i].name),
+		     *outside = xasprintf(":%d", t->nodes[i].broker.port);
+		char *resolved = xasprintf("%s/", t->nodes[i].name);
+
+		names_broker |= strstr(line, inside) || strstr(line, resolved) ||
+				(t->nodes[i].broker.port && strstr(line, outside));
+		free(inside);
+		free(outside);
+		free(resolved);
+	}
+	return names_broker;
+}
+
+/* Each client logs that it has lost a broker. That tells something only of one that is stuck: if it gives up at that, or
+ * goes on missing a broker when all are back. */
+static bool line_is_of_fault(const struct findings *f, const struct client_problem *p,
+			     const struct node_log_line *line)
+{
+	struct span before = {line->at_ns - CLIENT_REACTS_NS, line->at_ns};
+
+	if (p->kind == PROBLEM_NO_FAILOVER ||
+	    !line_misses_broker(&f->run->header.topology, line->text))
+		return false;
+	return p->kind != PROBLEM_NEVER_BACK ||
+	       (cluster_whole_ns(f, before) < span_ns(before) &&
+		!str_mentions(line->text, "crash") && !str_mentions(line->text, "fatal"));
+}
+
 /* A thread dies of its last new error, and records are dropped from the first one on. */
-static struct message problem_find_line(const struct client_problem *p, struct span when,
+static struct message problem_find_line(const struct findings *f,
+					const struct client_problem *p, struct span when,
 					const struct node_log_line *lines, size_t len)
 {
 	struct strbuf before = STRBUF_INIT, within = STRBUF_INIT;
@@ -66,8 +102,9 @@ static struct message problem_find_line(const struct client_problem *p, struct s
 	char *line;
 
 	for (size_t i = 0; i < len && lines[i].at_ns <= when.to_ns; i++)
-		strbuf_addf(lines[i].at_ns < when.from_ns ? &before : &within, "%s\n",
-			    lines[i].text);
+		if (!line_is_of_fault(f, p, &lines[i]))
+			strbuf_addf(lines[i].at_ns < when.from_ns ? &before : &within,
+				    "%s\n", lines[i].text);
 	line = log_new_error(strbuf_text(&before), strbuf_text(&within),
 			     problem_anomaly(p->kind) == ANOMALY_NO_RECOVERY,
 			     PROBLEM_LINE_CHARS);
@@ -79,6 +116,23 @@ static struct message problem_find_line(const struct client_problem *p, struct s
 	return m;
 }
 
+static bool log_has_error_in(struct span when, const struct node_log_line *lines,
+			     size_t len)
+{
+	struct strbuf text = STRBUF_INIT;
+	char *line;
+	bool has;
+
+	for (size_t i = 0; i < len && lines[i].at_ns <= when.to_ns; i++)
+		if (lines[i].at_ns >= when.from_ns)
+			strbuf_addf(&text, "%s\n", lines[i].text);
+	line = log_new_error("", strbuf_text(&text), false, PROBLEM_LINE_CHARS);
+	has = line != NULL;
+	free(line);
+	strbuf_release(&text);
+	return has;
+}
+
 void find_problem_logs(const struct findings *f, struct application *a)
 {
 	for (struct application_client *c = a->clients;
@@ -88,14 +142,15 @@ void find_problem_logs(const struct findings *f, struct application *a)
 			struct node_log_line *lines = NULL;
 			size_t len = 0;
 
-			if (span_ns(when) > 0)
-				client_read_log(f, c, &lines, &len);
-			c->problems[i].log_line = problem_find_line(&c->problems[i], when,
-								    lines, len);
-			c->problems[i].is_unexplained &= !c->problems[i].log_line.en;
-			if (c->problems[i].is_unexplained)
-				c->problems[i].text = MESSAGE(APP_PASSED_OVER,
-							      c->problems[i].count);
+			if (span_ns(when) <= 0 || c->problems[i].failure)
+				continue;
+			client_read_log(f, c, &lines, &len);
+			c->problems[i].log_line = problem_find_line(f, &c->problems[i],
+								    when, lines, len);
+			c->problems[i].keeps_failing = log_has_error_in(
+				(struct span){when.to_ns - READER_SILENCE_NS,
+					      when.to_ns - RESTART_STEPS_NS},
+				lines, len);
 			run_log_lines_free(lines, len);
 		}
 }

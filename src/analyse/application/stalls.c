@@ -13,8 +13,9 @@ static int64_t watch_usual_ns(const struct watch_finding *w)
 	if (w->usual_ns >= 0 || !w->is_group)
 		return ns_max(w->usual_ns, 0);
 	for (size_t i = 0; i < w->clients.len; i++)
-		if (client_id_is_streams(w->clients.items[i]))
-			return ns_max(w->repeated_ns, STREAMS_COMMIT_NS);
+		if (client_commit_ns(w->clients.items[i]) > AUTO_COMMIT_NS)
+			return ns_max(w->repeated_ns,
+				      client_commit_ns(w->clients.items[i]));
 	return ns_max(w->repeated_ns, AUTO_COMMIT_NS);
 }
 

@@ -146,7 +146,7 @@ struct captured_client {
 	enum client_family family;
 	/* a producer of kchaos, which is only followed on request and is in no total */
 	bool is_own;
-	/* that, or a client in a service under `ignore` */
+	/* that, a client in a service under `ignore`, or one of Connect itself */
 	bool is_unjudged;
 
 	bool produces, fetches;

@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "base/sort.h"
 #include "base/str.h"
+#include "model/run/client_habits.h"
 
 #include <ctype.h>
 
@@ -241,12 +242,13 @@ static bool text_starts_with_uuid(const char *text)
 	return true;
 }
 
-/* Without UUIDs, and one separator of each. Caller frees. */
+/* Without UUIDs, and one separator of each; of Connect, the task. Caller frees. */
 static char *client_short_id(const char *id)
 {
 	char *out = xcalloc(strlen(id) + 1, 1);
 	size_t n = 0;
 
+	id = client_id_task(id) ? client_id_task(id) : id;
 	while (*id) {
 		if (!text_starts_with_uuid(id)) {
 			out[n++] = *id++;
@@ -347,7 +349,9 @@ void captured_find_clients(struct captured_run *run)
 			    client_connections_compare);
 		client_find_family(run, c);
 		c->is_unjudged = c->is_own ||
-				 plan_ignores(&run->f->run->header.plan, c->service);
+				 plan_ignores(&run->f->run->header.plan, c->service) ||
+				 client_is_of_worker(&run->f->run->header.topology,
+						     c->service, c->client_id);
 	}
 	clients_find_names(out);
 	free(sorted);

@@ -178,7 +178,12 @@ static char *exit_find_cause(const struct exit_finding *x,
 	for (size_t i = len > LINES_SEARCHED ? len - LINES_SEARCHED : 0; i < len; i++)
 		if (i + LINES_KEPT >= len || lines[i].at_ns >= x->at_ns - CAUSE_WITHIN_NS)
 			strbuf_addf(&text, "%s\n", lines[i].text);
-	if (x->program || is_aux_service(x->node) || x->exit_code > EXIT_BY_SIGNAL) {
+	while (x->starting_ns && len > 1 && strchr(" \t", lines[len - 1].text[0]))
+		len--;
+	if (x->starting_ns) { /* It says how far the start had got. */
+		cause = log_line_shown(lines[len - 1].text, LINE_CHARS);
+	} else if (x->program || is_aux_service(x->node) ||
+		   x->exit_code > EXIT_BY_SIGNAL) {
 		cause = log_line_shown(log_last_message(strbuf_text(&text)), LINE_CHARS);
 	} else {
 		log_cause(strbuf_text(&text), line, sizeof(line));
@@ -283,6 +288,29 @@ void exits_read_program_log(struct findings *f, const char *program)
 
 /* ---- all exits ---- */
 
+/* A broker answers only when it has recovered its logs. */
+static int64_t exit_starting_ns(const struct findings *f, const struct exit_finding *x,
+				const struct process_life *life)
+{
+	const struct node *n = topology_by_id(&f->run->header.topology, x->node);
+	const struct timeline *t = &f->run->timeline;
+	bool answers = true;
+
+	if (!n || !(n->roles & ROLE_BROKER) || life->from_ns == INT64_MIN ||
+	    x->exit_code <= EXIT_BY_SIGNAL || x->out_of_memory)
+		return 0;
+	for (size_t i = 0; i < t->len && t->at[i].at_ns < x->at_ns; i++) {
+		const struct event *ev = &t->at[i];
+
+		if (ev->kind == EVENT_REACH && ev->node == x->node &&
+		    ev->side == SIDE_BROKER)
+			answers = ev->up ||
+				  (answers &&
+				   ev->at_ns > life->from_ns + REPORTED_WITHIN_NS);
+	}
+	return answers ? 0 : x->at_ns - life->from_ns;
+}
+
 static void exits_add(struct findings *f, size_t event)
 {
 	const struct timeline *t = &f->run->timeline;
@@ -295,6 +323,7 @@ static void exits_add(struct findings *f, size_t event)
 				 .from_outside = life.was_signalled,
 				 .started_ns = exit_next_start_ns(t, event)};
 
+	x.starting_ns = exit_starting_ns(f, &x, &life);
 	if (life.end && !life_was_ended_by_action(f, &life) &&
 	    !exit_is_part_of_setup(f, &x) && !exit_is_planned(f, &x) &&
 	    !(is_aux_service(x.node) && findings_replay_at(f, x.at_ns)))

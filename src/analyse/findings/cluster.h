@@ -124,6 +124,8 @@ struct exit_finding {
 	bool out_of_memory;
 	/* Somebody else sent it a signal through Docker. */
 	bool from_outside;
+	/* Of a broker that a signal has ended before it ever answered: how long it had run; else 0. */
+	int64_t starting_ns;
 	/* When it was started again, by whomever; NEVER: it stayed down. */
 	int64_t started_ns;
 	/* What in its log most likely has the cause; NULL: the record has no line. */

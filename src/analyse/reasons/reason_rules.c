@@ -500,7 +500,7 @@ static bool shows_application_error(struct moment *m)
 /* All of the time without another reason, or nothing of it: a timeout does not become shorter on a quiet machine. */
 static bool shows_busy_machine(struct moment *m)
 {
-	return m->errors &&
+	return m->errors && m->state && !state_is(m, STATE_UNREPORTED) &&
 	       machine_load_in(m->ctx->f, m->open.from_ns, m->open.to_ns).explains_ns >=
 		       m->open.to_ns - m->open.from_ns;
 }
@@ -629,7 +629,7 @@ static const struct reason_rule {
 	{REASON_FENCED, SIDE_OF_CLIENT, shows_fencing,
 	 "most errors said that the epoch of the producer was outdated"},
 	{REASON_BUSY_MACHINE, SIDE_UNKNOWN, shows_busy_machine,
-	 "CPUs were scarce, other programs took a third of the CPU time in use, and a thread of the run waited for a CPU "
+	 "the brokers reported their state; CPUs were scarce, other programs took a third of the CPU time in use, and a thread of the run waited for a CPU "
 	 "for four fifths of the time that has none of the reasons above"},
 	{REASON_BACKLOG, SIDE_OF_CLIENT, shows_backlog,
 	 "for 3 s or more after another reason, the partition could be served, and the consumer got records of it in each third of that time"},

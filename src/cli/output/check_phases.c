@@ -149,20 +149,25 @@ static void check_add_services(struct strbuf *out, const char *before,
 	strbuf_addstr(out, after);
 }
 
-static void check_add_database(const struct text_list *databases, struct strbuf *out)
+/* One after the other, because a reader gets no work while the database of its writer fails. */
+static void check_add_databases(const struct text_list *databases, struct strbuf *out)
 {
-	check_add_services(out,
-			   "  # A reader must not go on to the next record.\n"
-			   "  - name: database fails\n"
-			   "    optional: true\n"
-			   "    do:\n"
-			   "      - fail-database: {service: [",
-			   databases,
-			   "], for: 3s}\n"
-			   "      - wait: 3s\n"
-			   "      - heal\n"
-			   "      - wait: 2s\n"
-			   "    until: {clients: served, timeout: 52s}\n\n");
+	for (size_t i = 0; i < databases->len; i++) {
+		strbuf_addf(out,
+			    "  # A reader must not go on to the next record.\n"
+			    "  - name: database %s%sfails\n"
+			    "    optional: true\n"
+			    "    do:\n",
+			    databases->len > 1 ? databases->items[i] : "",
+			    databases->len > 1 ? " " : "");
+		check_add_services(out, "      - fail-database: {service: [",
+				   &(struct text_list){&databases->items[i], 1},
+				   "], for: 3s}\n"
+				   "      - wait: 3s\n"
+				   "      - heal\n"
+				   "      - wait: 2s\n"
+				   "    until: {clients: served, timeout: 52s}\n\n");
+	}
 }
 
 /* The end of the keys of an action on the whole application, and of its line. */
@@ -280,7 +285,7 @@ void check_add_phases(const struct check_request *r, struct strbuf *out)
 		strbuf_addstr(out, check_slow_faults);
 	if (!text_list_has(&r->skipped, "refused-writes"))
 		strbuf_addstr(out, check_refused_writes);
-	check_add_database(&databases, out);
+	check_add_databases(&databases, out);
 	if (restarts && (check_follows_reader(r) || r->invariants.len))
 		check_add_kill(r, &databases, out);
 	if (restarts && (r->arrives.len || check_finds_path(r) || r->invariants.len)) {

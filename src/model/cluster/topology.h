@@ -65,6 +65,8 @@ struct node {
 	int32_t host; /* index in the topology's hosts; 0 when there are none */
 	/* another service in which an application may keep its results: a database, a cache, an index */
 	bool is_store;
+	/* another service that is a worker of Kafka Connect: the port of its REST API; else 0 */
+	int32_t connect_port;
 };
 
 /*

@@ -3,6 +3,7 @@
 #define MODEL_RUN_CLIENT_HABITS_H
 
 #include "base/str.h"
+#include "model/cluster/topology.h"
 
 /* A client that is silent from this long before the first fault on works only at its start. */
 #define START_ONLY_NS (3 * NS_PER_S)
@@ -10,21 +11,49 @@
 /* So the requests of a check must not be rarer than this. */
 #define RAREST_REQUESTS_NS (2 * NS_PER_S)
 
-/* The default intervals of commits: of most clients, and of Kafka Streams without transactions. */
+/* The default intervals of commits: of most clients, of Kafka Streams without transactions, and of Connect. */
 #define AUTO_COMMIT_NS    (5 * NS_PER_S)
 #define STREAMS_COMMIT_NS (30 * NS_PER_S)
+#define CONNECT_COMMIT_NS (60 * NS_PER_S)
 
-/* Both take NULL. */
+/* All of these take NULL. */
 static inline bool client_id_is_streams(const char *id)
 {
 	return id && strstr(id, "-StreamThread-");
 }
 
-static inline bool client_id_is_connect_task(const char *id)
+/* "shipping-0" of the client id of task 0 of the connector "shipping"; NULL: it is no task's. */
+static inline const char *client_id_task(const char *id)
 {
-	return id && (str_starts(id, "connector-consumer-") ||
-		      str_starts(id, "connector-producer-") ||
-		      str_starts(id, "connector-dlq-producer-"));
+	static const char *const starts[] = {"connector-consumer-", "connector-producer-",
+					     "connector-dlq-producer-"};
+
+	for (size_t i = 0; id && i < ARRAY_LEN(starts); i++)
+		if (str_starts(id, starts[i]))
+			return id + strlen(starts[i]);
+	return NULL;
+}
+
+/* The default interval of its commits. */
+static inline int64_t client_commit_ns(const char *id)
+{
+	if (client_id_is_streams(id))
+		return STREAMS_COMMIT_NS;
+	return client_id_task(id) ? CONNECT_COMMIT_NS : AUTO_COMMIT_NS;
+}
+
+/* With these, a worker of Connect joins its group, and keeps offsets, configurations, states and schemas. They carry no data of the user, work
+ * irregularly, and may repeat a record. Older workers leave them Java's default ids. */
+static inline bool client_is_of_worker(const struct topology *t, const char *service,
+				       const char *id)
+{
+	const struct node *n = service && id ? topology_any_by_name(t, service) : NULL;
+
+	return n && n->connect_port &&
+	       (str_ends(id, "-offsets") || str_ends(id, "-configs") ||
+		str_ends(id, "-statuses") || str_ends(id, "-configs-leader") ||
+		str_ends(id, "-schemahistory") || str_starts(id, "connect-") ||
+		str_starts(id, "producer-") || str_starts(id, "consumer-"));
 }
 
 /* It reads a changelog to its end, and stops. */

@@ -77,6 +77,8 @@
 	X(NOT_REPLAYED, "not_replayed", "the replay says nothing about {reader} ({why})", NULL) \
 	X(REPLAY_ENDED, "replay_ended", "{reader} ended when it got records again", NULL) \
 	X(REPLAY_CHANGED, "replay_changed", "{reader} changed {rows} rows of table {table} in {service} at a replay, such as '{before}' to '{after}'", NULL) \
+	X(CONNECTOR, "connector", "{type} connector {connector} is {state}", NULL) \
+	X(TASK_FAILED, "task_failed", "{type} connector {connector}: task {task} has failed, with errors.tolerance={tolerance} and '{retries}': {trace}", NULL) \
 	X(TABLE_NOT_COMPARED, "table_not_compared", "the replay says nothing about table {table} ({why})", NULL) \
 	/* a client cannot go on */ \
 	X(FATAL_SAME_ID, "fatal_same_id", "fatal: {error}; replaced the producer by one with the same transactional id", \

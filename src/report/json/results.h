@@ -59,7 +59,8 @@ extern const struct json_table change_table, skip_table;
 
 /* results_application.c */
 extern const struct json_table application_table, application_client_table,
-	client_problem_table, checklist_item_table, acceptance_table;
+	client_problem_table, connector_table, connector_span_table, checklist_item_table,
+	acceptance_table;
 json_make_fn application_json; /* of findings.application */
 
 /* results_advice.c */

@@ -49,28 +49,22 @@ static const struct json_row advised_setting_rows[] = {
 const struct json_table advised_setting_table = {.name = "advised_setting",
 						 .rows = advised_setting_rows};
 
-static json_t *advice_kind_json(UNUSED const void *context, const void *kind)
+/* `rule` is the first member of its step. */
+static json_t *advice_scope_json(UNUSED const void *context, const void *rule)
 {
-	enum advice_kind k = *(const enum advice_kind *)kind;
-
-	return value_text(k == ADVICE_NONE ? NULL : advice_rows[k].name);
-}
-
-/* `kind` is the first member of its step. */
-static json_t *advice_scope_json(UNUSED const void *context, const void *kind)
-{
-	const struct next_step *step = kind;
+	const struct next_step *step = rule;
 
 	return value_text(step->n_changes ? advice_scope_name(step->scope) : NULL);
 }
 
 static const struct json_row next_step_rows[] = {
-	{"kind", VALUE_BY(struct next_step, kind, "s?", advice_kind_json),
+	{"kind", VALUE_OR_NULL(struct next_step, kind),
 	 "the kind of advice; null: another fix, or a hint"},
+	{"rule", VALUE_OR_NULL(struct next_step, rule), "its row in the table of fixes"},
 	{"hint", VALUE_AT(struct next_step, is_hint), "the text only says where to look"},
 	{"sets", VALUE_PLAIN_LIST(struct next_step, sets.items, sets.len),
 	 "the values of `--set` that make the fix together"},
-	{"scope", VALUE_BY(struct next_step, kind, "s?", advice_scope_json),
+	{"scope", VALUE_BY(struct next_step, rule, "s?", advice_scope_json),
 	 "whose settings they are: nodes, topic or workload"},
 	{"of", VALUE_OR_NULL(struct next_step, of), "the name of the topic or workload"},
 	{"changes",
@@ -80,6 +74,7 @@ static const struct json_row next_step_rows[] = {
 	 "the shortest wait with the advised values, by the rules"},
 	{"most_ns", VALUE_KNOWN(struct next_step, most_ns), "the longest one"},
 	{"text", VALUE_AT(struct next_step, text.en), NULL},
+	{"cost", VALUE_OR_NULL(struct next_step, cost.en), NULL},
 	JSON_ROW_END,
 };
 const struct json_table next_step_table = {.name = "next_step", .rows = next_step_rows};

@@ -1,8 +1,9 @@
 /* results_application.c - the tables of results.json for the clients of the user's application. */
 #include "report/json/results.h"
 
-#include "advice/libraries.h"
+#include "advice/advice.h"
 #include "analyse/application/acceptance.h"
+#include "analyse/application/connectors.h"
 #include "analyse/application/stalls.h"
 #include "report/sections/application_story.h"
 
@@ -11,6 +12,7 @@ struct advised_problem {
 	struct client_problem problem;
 	const char *kind;
 	struct message change;
+	struct next_steps steps;
 	bool is_accepted;
 };
 
@@ -27,10 +29,16 @@ static const struct json_row client_problem_rows[] = {
 	{"example", VALUE_BY(struct advised_problem, problem.example, "s?", example_json),
 	 "one of them, for `kchaos history`"},
 	{"text", VALUE_AT(struct advised_problem, problem.text.en), NULL},
+	{"sign", VALUE_OR_NULL(struct advised_problem, problem.sign),
+	 "the observation that shows its cause"},
+	{"unexplained", VALUE_AT(struct advised_problem, problem.is_unexplained),
+	 "`kind` has no sign, and is no cause"},
 	{"log", VALUE_OR_NULL(struct advised_problem, problem.log_line.en),
 	 "its new error of that time"},
 	{"change", VALUE_OR_NULL(struct advised_problem, change.en),
 	 "what to change, in the words of its library"},
+	{"next_steps",
+	 VALUE_LIST(struct advised_problem, steps.at, steps.len, &next_step_table), NULL},
 	JSON_ROW_END,
 };
 const struct json_table client_problem_table = {.name = "client_problem",
@@ -45,10 +53,14 @@ static json_t *client_problems_json(const void *context, const void *client)
 	for (size_t i = 0; i < c->n_problems; i++) {
 		const struct client_problem *p = &c->problems[i];
 		struct advised_problem row = {*p, problem_kind_name(p->kind),
-					      library_advice(c, p),
+					      MESSAGE_NONE,
+					      next_steps_of_problem(f, c, p),
 					      problem_acceptance(f, c, p) != NULL};
 
+		for (size_t k = 0; k < row.steps.len; k++)
+			message_append(&row.change, "; ", row.steps.at[k].text);
 		value_push(list, json_table_object(&client_problem_table, &row, context));
+		next_steps_release(&row.steps);
 	}
 	return list;
 }
@@ -137,9 +149,37 @@ static const struct json_row acceptance_rows[] = {
 const struct json_table acceptance_table = {.name = "acceptance",
 					    .rows = acceptance_rows};
 
+static json_t *connector_state_json(UNUSED const void *context, const void *state)
+{
+	return value_text(connector_state_name(*(const enum connector_state *)state));
+}
+
+static const struct json_row connector_span_rows[] = {
+	{"from_ns", VALUE_AT(struct connector_span, when.from_ns), NULL},
+	{"state",
+	 VALUE_BY(struct connector_span, status.state, "s", connector_state_json),
+	 "running, paused, unassigned, failed or unknown"},
+	{"trace", VALUE_AT(struct connector_span, status.trace), NULL},
+	JSON_ROW_END,
+};
+const struct json_table connector_span_table = {.name = "connector_state",
+						.rows = connector_span_rows};
+
+static const struct json_row connector_rows[] = {
+	{"name", VALUE_AT(struct connector_finding, name), NULL},
+	{"states",
+	 VALUE_LIST(struct connector_finding, spans, n_spans, &connector_span_table),
+	 NULL},
+	JSON_ROW_END,
+};
+const struct json_table connector_table = {.name = "connector", .rows = connector_rows};
+
 static const struct json_row application_rows[] = {
 	{"clients",
 	 VALUE_LIST(struct application, clients, n_clients, &application_client_table),
+	 NULL},
+	{"connectors",
+	 VALUE_LIST(struct application, connectors, n_connectors, &connector_table),
 	 NULL},
 	{"checklist",
 	 VALUE_LIST(struct application, checklist, n_checklist, &checklist_item_table),

@@ -49,7 +49,12 @@ struct message sentence_exit(const struct findings *f, const struct exit_finding
 
 struct message sentence_exit_cause(const struct exit_finding *x)
 {
-	return x->cause ? MESSAGE(EXIT_CAUSE, x->cause) : MESSAGE_PLAIN(EXIT_NO_LOG);
+	struct message m = x->cause ? MESSAGE(EXIT_CAUSE, x->cause)
+				    : MESSAGE_PLAIN(EXIT_NO_LOG);
+
+	return x->starting_ns
+		       ? MESSAGE(EXIT_WHILE_STARTING, message_duration(x->starting_ns), m)
+		       : m;
 }
 
 struct sentences story_exits(const struct findings *f)

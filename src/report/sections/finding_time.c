@@ -1,5 +1,6 @@
 #include "report/sections/finding_time.h"
 
+#include "analyse/application/connectors.h"
 #include "analyse/cluster/ailments.h"
 #include "analyse/history/examples.h"
 #include "expect/headline.h"
@@ -42,6 +43,9 @@ static struct span time_of_action(const struct findings *f, const char *kind)
 struct span problem_time(const struct findings *f, const struct application_client *c,
 			 const struct client_problem *p)
 {
+	if (p->failure)
+		return (struct span){p->failure->when.from_ns - FINDING_LEAD_NS,
+				     p->failure->when.from_ns + NS_PER_S};
 	if (p->kind == PROBLEM_CRASH || p->kind == PROBLEM_EXIT)
 		return time_of_client_exit(f, c);
 	if (p->kind == PROBLEM_POISON)

@@ -2,7 +2,6 @@
 #include "report/sections/section_list.h"
 
 #include "advice/advice.h"
-#include "advice/libraries.h"
 #include "analyse/application/acceptance.h"
 #include "analyse/cluster/peculiarities.h"
 #include "analyse/history/examples.h"
@@ -72,6 +71,14 @@ static void story_add_fix(struct sentences *all, struct message fix)
 		sentences_add(all, SENTENCE_DETAIL, MESSAGE(FIX, fix));
 }
 
+static void story_add_once(struct sentences *all, struct message detail)
+{
+	for (size_t i = 0; i < all->len; i++)
+		if (strcmp(all->at[i].text.en, detail.en) == 0)
+			return;
+	sentences_add(all, SENTENCE_DETAIL, detail);
+}
+
 /* Names it at the end of the last sentence; with `kind`, in a detail of its own. */
 static void story_add_example(struct sentences *all, const struct findings *f,
 			      struct record_ref example, const char *kind)
@@ -109,7 +116,9 @@ static struct message problem_cause(const struct application_client *c,
 	};
 
 	if (p->is_unexplained)
-		return MESSAGE_PLAIN(FOUND_UNEXPLAINED);
+		return p->kind == PROBLEM_SKIPPED || p->kind == PROBLEM_EARLY_COMMIT
+			       ? MESSAGE_PLAIN(FOUND_UNEXPLAINED)
+			       : MESSAGE_PLAIN(FOUND_UNKNOWN);
 	if (p->kind == PROBLEM_ACKS)
 		return message_text(c->seen->acks & USED_ACKS_0 ? "acks=0" : "acks=1");
 	if (p->kind == PROBLEM_RESENT && c->seen->renumbered)
@@ -126,6 +135,7 @@ static void story_add_problem(struct sentences *all, const struct findings *f,
 			      const struct client_problem *p)
 {
 	const struct accepted_finding *accepted = problem_acceptance(f, c, p);
+	struct next_steps steps = next_steps_of_problem(f, c, p);
 	struct message m = c->name;
 
 	if (!p->count)
@@ -150,9 +160,15 @@ static void story_add_problem(struct sentences *all, const struct findings *f,
 			      p->is_risk ? MESSAGE(FOUND_WARNING, m) : m);
 	all->at[all->len - 1].when = problem_time(f, c, p);
 	story_add_example(all, f, p->example, NULL);
+	if (p->seen.en && !p->is_risk && !accepted)
+		story_add_once(all, MESSAGE(FOUND_SEEN, p->seen));
 	if (p->log_line.en)
-		sentences_add(all, SENTENCE_DETAIL, MESSAGE(FOUND_LOG, p->log_line));
-	story_add_fix(all, library_advice(c, p));
+		sentences_add(all, SENTENCE_DETAIL,
+			      MESSAGE_OF(p->failure ? MSG_FOUND_TRACE : MSG_FOUND_LOG,
+					 p->log_line));
+	for (size_t i = 0; i < steps.len; i++)
+		sentences_add(all, SENTENCE_DETAIL, next_step_labelled(&steps.at[i]));
+	next_steps_release(&steps);
 }
 
 static void story_add_unused_acceptances(struct sentences *all, const struct findings *f)
@@ -226,7 +242,6 @@ static size_t story_add_steps(struct sentences *all, const struct findings *f,
 		if (f->design.weaknesses[i].remedy.en)
 			next_steps_add(told,
 				       (struct next_step){
-					       .kind = ADVICE_NONE,
 					       .text = f->design.weaknesses[i].remedy});
 	for (size_t i = from; i < told->len; i++)
 		sentences_add(all, SENTENCE_DETAIL, next_step_labelled(&told->at[i]));

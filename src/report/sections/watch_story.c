@@ -1,5 +1,6 @@
 #include "report/sections/watch_story.h"
 
+#include "analyse/application/connectors.h"
 #include "analyse/application/programs.h"
 #include "analyse/application/stall_cause.h"
 #include "model/run/watched.h"
@@ -22,9 +23,25 @@ static size_t programs_count(const struct findings *f)
 	return f->programs ? f->run->header.plan.n_programs : 0;
 }
 
+/* They come first. */
+static size_t process_rows_count(const struct findings *f)
+{
+	const struct application *a = subject_of_capture(f).application;
+
+	return programs_count(f) + (a ? a->n_connectors : 0);
+}
+
+const struct connector_finding *connector_of_row(const struct findings *f, size_t index)
+{
+	return index >= programs_count(f) && index < process_rows_count(f)
+		       ? &subject_of_capture(f)
+				  .application->connectors[index - programs_count(f)]
+		       : NULL;
+}
+
 size_t watch_rows_count(const struct findings *f)
 {
-	size_t n = programs_count(f) + (f->health != NULL);
+	size_t n = process_rows_count(f) + (f->health != NULL);
 
 	for (struct subject s = {0}; watch_next_shown(f, &s);)
 		n++;
@@ -33,7 +50,7 @@ size_t watch_rows_count(const struct findings *f)
 
 bool watch_of_row(const struct findings *f, size_t index, struct subject *out)
 {
-	size_t row = programs_count(f);
+	size_t row = process_rows_count(f);
 
 	for (*out = (struct subject){0}; watch_next_shown(f, out);)
 		if (row++ == index)

@@ -23,6 +23,8 @@ struct sentences story_watch_troubles(const struct findings *f, bool with_errors
 
 /* The rows ROW_YOURS are the programs, the groups and topics in which something happened, and the health of the cluster. */
 size_t watch_rows_count(const struct findings *f);
+/* NULL: the row is of something else. */
+const struct connector_finding *connector_of_row(const struct findings *f, size_t index);
 /* False: it is no group or topic. */
 bool watch_of_row(const struct findings *f, size_t index, struct subject *out);
 

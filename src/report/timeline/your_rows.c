@@ -1,6 +1,7 @@
 /* your_rows.c - the rows of the user's programs, groups and topics. */
 #include "report/timeline/your_rows.h"
 
+#include "analyse/application/connectors.h"
 #include "analyse/application/programs.h"
 #include "analyse/cluster/ailments.h"
 #include "base/mem.h"
@@ -50,6 +51,26 @@ static void row_of_program(struct timeline_row *r, const struct findings *f,
 		row_add_state(r, f, s, keys[p->spans[i].state], "", MESSAGE_NONE);
 	}
 	free(errors.at);
+}
+
+static void row_of_connector(struct timeline_row *r, const struct findings *f,
+			     const struct connector_finding *c)
+{
+	static const struct legend_key keys[] = {
+		[CONNECTOR_UNKNOWN] = {LOOK_UNKNOWN, MSG_STATE_NOT_OBSERVED},
+		[CONNECTOR_RUNNING] = {LOOK_RUNNING, MSG_LANE_PROGRAM_RUNS},
+		[CONNECTOR_PAUSED] = {LOOK_PAUSED, MSG_STATE_PAUSED},
+		[CONNECTOR_UNASSIGNED] = {LOOK_STOPPED, MSG_LANE_CONNECTOR_UNASSIGNED},
+		[CONNECTOR_FAILED] = {LOOK_HIT, MSG_LANE_CONNECTOR_FAILED},
+	};
+
+	r->what = MESSAGE_PLAIN(LANE_CONNECTOR);
+	r->name = watched_shown_name(c->name);
+	row_add_state(r, f, (struct span){f->begin_ns, c->spans->when.from_ns},
+		      keys[CONNECTOR_UNKNOWN], "", MESSAGE_NONE);
+	for (size_t i = 0; i < c->n_spans; i++)
+		row_add_state(r, f, c->spans[i].when, keys[c->spans[i].status.state], "",
+			      MESSAGE_NONE);
 }
 
 static void row_add_progress(struct timeline_row *r, const struct findings *f,
@@ -145,6 +166,10 @@ void row_of_yours(struct timeline_row *r, const struct findings *f, size_t index
 
 	if (f->health && index + 1 == watch_rows_count(f)) {
 		row_of_health(r, f);
+		return;
+	}
+	if (connector_of_row(f, index)) {
+		row_of_connector(r, f, connector_of_row(f, index));
 		return;
 	}
 	if (!watch_of_row(f, index, &of)) {

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Each scenario of causes/ fails, its last screen names the true cause, and with the printed fix it passes.
 # CAUSES=a,b selects some.
-# Covers: src/advice/remedies src/advice/outage_fixes src/advice/changes src/load/signals src/analyse/common/observed_signals src/admin/admin_quota src/analyse/workloads/commits
+# Covers: src/advice/fixes src/advice/saturation src/load/signals src/analyse/common/observed_signals src/admin/admin_quota src/analyse/workloads/commits
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -24,7 +24,7 @@ fixed() {
 # fixed_by SED_SCRIPT : for a fix that no setting makes
 fixed_by() {
 	is_live || return 0
-	for file in "$name" racks small-disk; do
+	for file in "$name" racks small-disk probe; do
 		sed -e "s#\.\./\.\./\.\./\.\.#$top#g" -e "$1" "$here/causes/$file.yaml" >"$work/$file.yaml"
 	done
 	name=$name-fixed
@@ -222,6 +222,19 @@ judge_full_disk() {
 	fixed_by 's/size=30m/size=1200m/'
 }
 
+judge_near_limit() {
+	fails_by available
+	says 'Fix: add brokers or bandwidth.*each of the 2 running brokers had to carry about 1.09 MiB a second, and was limited to 960'
+	fixed_by 's/960KiB/4MiB/'
+}
+
+judge_slow_start() {
+	fails_by exited
+	says 'it was still starting, .* its log says: .*Loading logs from'
+	says 'Fix: give kafka1 more time to start'
+	fixed_by 's/in 2 | 3)/in 0)/'
+}
+
 judge_commit_in_rebalance() {
 	fails_by failed_commits
 	says 'Fix: .*c reads on during a cooperative rebalance.*strategy=range'
@@ -240,7 +253,7 @@ judge_shared_group() {
 	fixed
 }
 
-names=${CAUSES:-zone,queue-full,shutdown-order,quota,follower,prefetch,large-batch,uncommitted,added-partitions,early-commit,dead-member,same-id,no-offset,impatient,no-volume,one-coordinator,never-commits,two-offset-replicas,idle-member,handover,lost-majority,first-group,late-reader,late-commit,late-writer,expired,rack-rebalance,full-disk,commit-in-rebalance,in-hand,shared-group}
+names=${CAUSES:-zone,queue-full,shutdown-order,quota,follower,prefetch,large-batch,uncommitted,added-partitions,early-commit,dead-member,same-id,no-offset,impatient,no-volume,one-coordinator,never-commits,two-offset-replicas,idle-member,handover,lost-majority,first-group,late-reader,late-commit,late-writer,expired,rack-rebalance,full-disk,commit-in-rebalance,in-hand,shared-group,near-limit,slow-start}
 for name in ${names//,/ }; do
 	run "$name" "$here/causes/$name.yaml"
 	never_says 'no setting that decides'

@@ -1,7 +1,7 @@
 /* The table of the kinds of advice agrees with their tests, their page and the words of `explain`. */
 #include "advice/advice.h"
 
-#include "advice/evidence.h"
+#include "advice/fixes.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "model/plan/expectation.h"
@@ -21,11 +21,66 @@ static void assert_file_has(const char *path, const char *before, const char *na
 	strbuf_release(&text);
 }
 
-LOOP_TEST(each_kind_is_applied_to_a_real_cluster_and_documented, ADVICE_KINDS)
+TEST(each_kind_is_applied_to_a_real_cluster_and_documented)
 {
-	assert_file_has("tests/live/verdicts/advice.sh", "\teffect ",
-			advice_rows[_i].name, " ");
-	assert_file_has("docs/reference/fixes.md", "| `", advice_rows[_i].name, "` |");
+	const struct fix_row *row;
+
+	for (size_t i = 0; (row = fix_row_at(i)); i++) {
+		if (!row->terms)
+			continue;
+		assert_file_has("tests/live/verdicts/advice.sh", "\teffect ", row->name,
+				" ");
+		assert_file_has("docs/reference/fixes.md", "| `", row->name, "` |");
+	}
+}
+
+/* NULL: there is none. */
+static const struct fix_row *row_named(const char *name)
+{
+	const struct fix_row *row;
+
+	for (size_t i = 0; (row = fix_row_at(i)); i++)
+		if (row->name && strcmp(row->name, name) == 0)
+			break;
+	return row;
+}
+
+TEST(each_row_has_a_name_of_its_own_and_says_something)
+{
+	const struct fix_row *row;
+
+	for (size_t i = 0; (row = fix_row_at(i)); i++) {
+		ck_assert(row->name ? row_named(row->name) == row : row->give != NULL);
+		ck_assert_msg(row->has_words || row->say || row->give || row->terms, "%s",
+			      row->name);
+	}
+}
+
+static bool change_weakens_durability(const struct fix_change *c)
+{
+	if (!c->setting)
+		return false;
+	if (strstr(c->setting, "unclean") ||
+	    strcmp(c->setting, "enable.auto.commit") == 0)
+		return !c->value || strcmp(c->value, "false") != 0;
+	return c->direction == CHANGE_DOWN_TO &&
+	       (strstr(c->setting, "isr") || strstr(c->setting, "insync") ||
+		strstr(c->setting, "replication.factor"));
+}
+
+TEST(a_row_that_weakens_durability_has_a_cost)
+{
+	const struct fix_row *row;
+	size_t n = 0;
+
+	for (size_t i = 0; (row = fix_row_at(i)); i++) {
+		if (!change_weakens_durability(&row->change) &&
+		    !change_weakens_durability(&row->or_else))
+			continue;
+		ck_assert_msg(row->has_cost || row->say_cost, "%s", row->name);
+		n++;
+	}
+	ck_assert_uint_ge(n, 4);
 }
 
 static bool is_reason_or_expectation(const char *term)
@@ -36,19 +91,38 @@ static bool is_reason_or_expectation(const char *term)
 	return expect_row_find(term) != NULL;
 }
 
-LOOP_TEST(each_term_exists_and_names_the_setting, ADVICE_KINDS)
+static void assert_terms_name_setting(const struct fix_row *row)
 {
-	char *terms = xstrdup(advice_rows[_i].terms), *rest = NULL;
+	char *terms = xstrdup(row->terms), *rest = NULL;
 
 	for (char *t = strtok_r(terms, "|", &rest); t; t = strtok_r(NULL, "|", &rest)) {
 		char *text = advice_for_term(t);
 
 		ck_assert_msg(is_reason_or_expectation(t), "%s", t);
-		ck_assert_ptr_nonnull(strstr(text, advice_rows[_i].setting));
+		ck_assert_ptr_nonnull(strstr(text, row->change.setting));
 		free(text);
 	}
 	free(terms);
+}
+
+TEST(each_term_exists_and_names_the_setting)
+{
+	const struct fix_row *row;
+
+	for (size_t i = 0; (row = fix_row_at(i)); i++)
+		if (row->terms)
+			assert_terms_name_setting(row);
 	ck_assert_ptr_null(advice_for_term("no"));
+}
+
+static bool reason_has_fix_row(enum reason r)
+{
+	const struct fix_row *row;
+
+	for (size_t i = 0; (row = fix_row_at(i)); i++)
+		if (row->subject == FIX_OUTAGE && row->cause == (int)r)
+			return true;
+	return false;
 }
 
 /* Timeouts and numbers of replicas have kinds of their own. A new reason needs a row, or its name here. */
@@ -68,20 +142,19 @@ TEST(the_reasons_without_a_fix_are_known)
 }
 
 static const struct {
-	enum msg_id fix;
-	const char *setting, *has;
+	const char *rule, *setting, *has;
 	/* NULL: the fix is dropped; "": it stays in words */
 	const char *set;
 } compared[] = {
-	{MSG_REMEDY_NO_OFFSET, "auto.offset.reset", "error",
+	{"reset-offset", "auto.offset.reset", "error",
 	 "client/c:auto.offset.reset=earliest"},
-	{MSG_REMEDY_NO_OFFSET, "auto.offset.reset", "earliest", NULL},
-	{MSG_USUAL_HANDOVER, "heartbeat.interval.ms", "301",
+	{"reset-offset", "auto.offset.reset", "earliest", NULL},
+	{"member-heartbeats", "heartbeat.interval.ms", "301",
 	 "client/c:heartbeat.interval.ms=300"},
-	{MSG_USUAL_HANDOVER, "heartbeat.interval.ms", "200", ""},
-	{MSG_REMEDY_POLL_OVERDUE, "max.poll.interval.ms", "6000",
+	{"member-heartbeats", "heartbeat.interval.ms", "200", ""},
+	{"poll-interval", "max.poll.interval.ms", "6000",
 	 "client/c:max.poll.interval.ms=300000"},
-	{MSG_REMEDY_POLL_OVERDUE, "client.id", "with the default", ""},
+	{"poll-interval", "client.id", "with the default", ""},
 };
 
 LOOP_TEST(a_change_is_compared_with_what_the_run_had, ARRAY_LEN(compared))
@@ -91,7 +164,8 @@ LOOP_TEST(a_change_is_compared_with_what_the_run_had, ARRAY_LEN(compared))
 	struct advice_search s = {0};
 
 	params_set(&w.config, compared[_i].setting, compared[_i].has, 0);
-	ck_assert(advise_client(&s, &w, remedy_of(compared[_i].fix, name)) ==
+	ck_assert(fix_row_advise(row_named(compared[_i].rule),
+				 (struct fix_case){&s, .client = &w}) ==
 		  (compared[_i].set != NULL));
 	ck_assert_uint_eq(s.found.len, compared[_i].set != NULL);
 	for (size_t i = 0; i < s.found.len; i++)

@@ -30,6 +30,30 @@ static void assert_refused(const char *text, const char *words)
 
 SUITE(.setup = compose_kit_open, .teardown = compose_kit_close);
 
+static const struct {
+	const char *service;
+	int port;
+} workers[] = {
+	{"{image: confluentinc/cp-kafka-connect:8.0.0, environment: {CONNECT_CONFIG_STORAGE_TOPIC: c, CONNECT_REST_PORT: 28083}}",
+	 28083},
+	{"{image: debezium/connect:3.0, environment: {CONFIG_STORAGE_TOPIC: c}}", 8083},
+	{"{image: own, environment: {CONNECT_CONFIG_STORAGE_TOPIC: c, CONNECT_LISTENERS: 'http://0.0.0.0:9083'}}",
+	 9083},
+	{"{image: apache/kafka:4.4.0, command: /opt/kafka/bin/connect-standalone.sh a b}",
+	 8083},
+	{"{image: curlimages/curl, command: 'curl -d @sink.json connect:8083/connectors'}",
+	 0},
+};
+
+LOOP_TEST(a_worker_of_connect_is_known_with_its_port, ARRAY_LEN(workers))
+{
+	char *text = xasprintf(WITH_NODE "  connect: %s\n", workers[_i].service);
+
+	compose_kit_load(text, NULL);
+	ck_assert_int_eq(other("connect")->connect_port, workers[_i].port);
+	free(text);
+}
+
 TEST(replicas_share_the_name_but_not_the_port)
 {
 	const struct service *third, *proxy;

@@ -1,5 +1,5 @@
 /* What is said about the clients of an application, and what is not said without evidence. */
-#include "advice/libraries.h"
+#include "advice/advice.h"
 #include "analyse/application/acceptance.h"
 #include "analyse/application/arrivals.h"
 #include "analyse/application/stalls.h"
@@ -509,6 +509,19 @@ TEST(what_was_not_observed_is_not_zero)
 	clients[0].is_lost_open = clients[0].is_duplicated_open = true;
 	assert_problems("");
 	ck_assert(story_has("losses not observed, duplicates not observed"));
+}
+
+/* The text of its first step. */
+static struct message library_advice(const struct application_client *c,
+				     const struct client_problem *p)
+{
+	struct run run = {0};
+	struct next_steps steps = next_steps_of_problem(&(struct findings){.run = &run},
+							c, p);
+	struct message m = steps.len ? steps.at->text : MESSAGE_NONE;
+
+	next_steps_release(&steps);
+	return m;
 }
 
 LOOP_TEST(each_library_has_advice_for_each_problem, CLIENT_FAMILIES)

@@ -1,5 +1,5 @@
-/* timeouts.c - advice on a timeout: which shorter value to try, and what the rules give for it. */
-#include "advice/evidence.h"
+/* fixes_timeouts.c - the fixes that shorten a timeout: which value to try, and what the rules give for it. */
+#include "advice/fixes.h"
 
 #include "base/mem.h"
 #include "predict/rules.h"
@@ -27,36 +27,31 @@ static const struct timeout_row {
 	size_t at;
 	/* Values that are in use, in ms, descending; 0 ends them. */
 	int values[VALUES_MOST + 1];
-	enum msg_id effect, price;
 	/* The wait also counts if something else ended it before the timeout. */
 	bool may_end_early;
 	/* Heartbeats must be sent this often within the timeout; 0: there are none. */
 	int heartbeats;
 	const char *heartbeat;
 	size_t heartbeat_at;
-} timeout_rows[ADVICE_KINDS] = {
-	[ADVICE_BROKER_SESSION] = {RULE_BROKER_FENCED, SETTING_SESSION_TIMEOUT, AT(session_ns),
-		{18000, 9000, 6000, 4000, 3000}, MSG_EFFECT_FENCED, MSG_PRICE_FENCED,
-		false, 4, "broker.heartbeat.interval.ms", AT(heartbeat_ns)},
-	[ADVICE_CONTROLLER_ELECTION] = {RULE_CONTROLLER_FAILS, SETTING_QUORUM_FETCH_TIMEOUT, AT(quorum_fetch_ns),
-		{2000, 1000}, MSG_EFFECT_ELECTED, MSG_PRICE_ELECTED,
-		false, 0, NULL, 0},
-	[ADVICE_REPLICA_LAG] = {RULE_REPLICA_LAGS, SETTING_REPLICA_LAG, AT(replica_lag_ns),
-		{30000, 10000, 5000, 3000}, MSG_EFFECT_OUT_OF_SYNC, MSG_PRICE_OUT_OF_SYNC,
-		false, 0, NULL, 0},
+} timeout_rows[] = {
+	[TIMEOUT_BROKER_SESSION] = {RULE_BROKER_FENCED, SETTING_SESSION_TIMEOUT, AT(session_ns),
+		{18000, 9000, 6000, 4000, 3000}, false, 4, "broker.heartbeat.interval.ms", AT(heartbeat_ns)},
+	[TIMEOUT_CONTROLLER_ELECTION] = {RULE_CONTROLLER_FAILS, SETTING_QUORUM_FETCH_TIMEOUT, AT(quorum_fetch_ns),
+		{2000, 1000}, false, 0, NULL, 0},
+	[TIMEOUT_REPLICA_LAG] = {RULE_REPLICA_LAGS, SETTING_REPLICA_LAG, AT(replica_lag_ns),
+		{30000, 10000, 5000, 3000}, false, 0, NULL, 0},
 	/* Brokers refuse less than group.min.session.timeout.ms, which is 6000 by default. */
-	[ADVICE_MEMBER_SESSION] = {RULE_MEMBER_KILLED, SETTING_COUNT, AT(group_session_ns),
-		{10000, 6000}, MSG_EFFECT_REBALANCED, MSG_PRICE_REBALANCED,
-		false, 3, "heartbeat.interval.ms", AT(group_heartbeat_ns)},
-	[ADVICE_TRANSACTION_TIMEOUT] = {RULE_TRANSACTION_EXPIRES, SETTING_COUNT, AT(transaction_ns),
-		{30000, 10000, 5000}, MSG_EFFECT_ABORTED, MSG_PRICE_ABORTED,
-		true, 0, NULL, 0},
+	[TIMEOUT_MEMBER_SESSION] = {RULE_MEMBER_KILLED, SETTING_COUNT, AT(group_session_ns),
+		{10000, 6000}, false, 3, "heartbeat.interval.ms", AT(group_heartbeat_ns)},
+	[TIMEOUT_TRANSACTION] = {RULE_TRANSACTION_EXPIRES, SETTING_COUNT, AT(transaction_ns),
+		{30000, 10000, 5000}, true, 0, NULL, 0},
 };
 /* clang-format on */
 
 /* A wait with its row, and the settings that were in effect. */
 struct timeout_case {
 	const struct timed_wait *wait;
+	const struct fix_row *fix;
 	const struct timeout_row *row;
 	struct failover_settings settings;
 	/* What is left of the outage without the wait. */
@@ -138,7 +133,7 @@ static struct message timeout_effect(const struct timeout_case *c, int ms)
 {
 	struct delay d = timeout_delay(c, ms);
 	struct message effect = MESSAGE_OF(
-		c->row->effect,
+		c->fix->words,
 		MESSAGE(ADVICE_ABOUT, message_units("%.2g", ns_to_s(d.least_ns)),
 			message_units("%.2g s", ns_to_s(d.most_ns)),
 			message_duration(c->wait->span.to_ns - c->wait->span.from_ns)));
@@ -153,9 +148,12 @@ static void timeout_advise(struct advice_search *s, const struct timeout_case *c
 	const struct timeout_row *row = c->row;
 	struct failover_settings with = timeout_with(c, ms);
 	struct delay d = timeout_delay(c, ms);
-	struct next_step step = next_step_new(
-		c->wait->kind, c->wait->workload ? c->wait->workload->name : NULL,
-		timeout_text(&c->settings, row->at), timeout_text(&with, row->at));
+	struct next_step step = fix_row_step(
+		c->fix, c->fix->change.scope,
+		c->wait->workload ? c->wait->workload->name : NULL,
+		(struct advised_setting){c->fix->change.setting,
+					 timeout_text(&c->settings, row->at),
+					 timeout_text(&with, row->at)});
 
 	if (row->heartbeats && timeout_get_ns(&with, row->heartbeat_at) !=
 				       timeout_get_ns(&c->settings, row->heartbeat_at))
@@ -164,8 +162,8 @@ static void timeout_advise(struct advice_search *s, const struct timeout_case *c
 			timeout_text(&with, row->heartbeat_at)};
 	step.least_ns = d.least_ns;
 	step.most_ns = d.most_ns;
-	advise_kind(s, step, timeout_effect(c, ms),
-		    MESSAGE_OF(row->price, message_units("%d s", ms / 1000)));
+	step.cost = MESSAGE_OF(c->fix->cost, message_units("%d s", ms / 1000));
+	advise_change(s, step, timeout_effect(c, ms));
 }
 
 /* False: the value of the setting is unknown. */
@@ -178,10 +176,13 @@ static bool timeout_find_settings(const struct advice_search *s, struct timeout_
 	       !(c->settings.assumed & 1U << c->row->setting);
 }
 
-void advise_timeout(struct advice_search *s, const struct timed_wait *wait)
+static bool give_timeout(const struct fix_row *fix, const struct fix_case *of)
 {
+	struct advice_search *s = of->search;
+	const struct timed_wait *wait = of->wait;
 	struct timeout_case c = {.wait = wait,
-				 .row = &timeout_rows[wait->kind],
+				 .fix = fix,
+				 .row = &timeout_rows[wait->timeout],
 				 .takes_least = s->takes_least};
 	int64_t waited_ns = wait->span.to_ns - wait->span.from_ns;
 	struct delay rule;
@@ -191,21 +192,53 @@ void advise_timeout(struct advice_search *s, const struct timed_wait *wait)
 	    wait->span.from_ns >= s->scope.to_ns ||
 	    (double)waited_ns < SHARE_THAT_DECIDES * (double)wait->outage_ns ||
 	    !timeout_find_settings(s, &c))
-		return;
+		return false;
 	rule = rule_delay(c.row->rule, &c.settings);
 	if (!c.row->may_end_early &&
 	    (double)waited_ns < LEAST_OF_RULE * (double)rule.least_ns)
-		return;
+		return false;
 	c.rest_ns = wait->outage_ns -
 		    (waited_ns < rule.most_ns ? waited_ns : rule.most_ns);
 	if (c.rest_ns < 0)
 		c.rest_ns = 0;
 	ms = timeout_choose_ms(&c);
 	if (!ms)
-		return;
+		return false;
 	rule = timeout_delay(&c, ms);
 	s->gain_ns += waited_ns - (rule.least_ns + rule.most_ns) / 2;
 	timeout_advise(s, &c, ms);
+	return true;
+}
+
+/* clang-format off */
+static const struct fix_row timeout_fix_rows[] = {
+	{"broker-session", FIX_WAIT, TIMEOUT_BROKER_SESSION, RANK_SHARES, SAYS(EFFECT_FENCED), COSTS(PRICE_FENCED),
+		.change = {OF_NODES("broker.session.timeout.ms")}, .give = give_timeout,
+		.terms = "no leader|dead node in the ISR|coordinator gone|broker exited|outage",
+		.applies = "a broker crashed, froze or was cut off from the controller"},
+	{"controller-election", FIX_WAIT, TIMEOUT_CONTROLLER_ELECTION, RANK_SHARES, SAYS(EFFECT_ELECTED), COSTS(PRICE_ELECTED),
+		.change = {OF_NODES("controller.quorum.fetch.timeout.ms")}, .give = give_timeout,
+		.terms = "no quorum|quorum",
+		.applies = "the active controller failed and a majority of the voters is left"},
+	{"replica-lag", FIX_WAIT, TIMEOUT_REPLICA_LAG, RANK_SHARES, SAYS(EFFECT_OUT_OF_SYNC), COSTS(PRICE_OUT_OF_SYNC),
+		.change = {OF_NODES("replica.lag.time.max.ms")}, .give = give_timeout,
+		.terms = "follower cut off|leader cut off|slowed by the fault|outage",
+		.applies = "a replica stops copying, but its broker still reaches the controller"},
+	{"member-session", FIX_WAIT, TIMEOUT_MEMBER_SESSION, RANK_SHARES, SAYS(EFFECT_REBALANCED), COSTS(PRICE_REBALANCED),
+		.change = {OF_CLIENT("session.timeout.ms")}, .give = give_timeout,
+		.terms = "rebalance",
+		.applies = "a member of the consumer group was killed"},
+	{"transaction-timeout", FIX_WAIT, TIMEOUT_TRANSACTION, RANK_SHARES, SAYS(EFFECT_ABORTED), COSTS(PRICE_ABORTED),
+		.change = {OF_CLIENT("transaction.timeout.ms")}, .give = give_timeout,
+		.terms = "open transaction",
+		.applies = "a producer hangs or dies within a transaction"},
+};
+/* clang-format on */
+FIX_SECTION(timeout_fixes, timeout_fix_rows);
+
+void advise_timeout(struct advice_search *s, const struct timed_wait *wait)
+{
+	(void)advise((struct fix_case){s, FIX_WAIT, (int)wait->timeout, .wait = wait});
 }
 
 void advise_sole_timeout(struct advice_search *s, const struct timed_wait *wait)
@@ -219,10 +252,10 @@ void advise_sole_timeout(struct advice_search *s, const struct timed_wait *wait)
 	advise_timeout(&t, wait);
 	if (t.found.len && wait->limit_ns >= 0 &&
 	    wait->outage_ns - t.gain_ns > wait->limit_ns)
-		advise_hint(s, MESSAGE(HINT_TIMEOUT_TOO_LITTLE,
-				       advice_rows[wait->kind].setting,
-				       message_duration(wait->limit_ns),
-				       message_duration(wait->outage_ns - t.gain_ns)));
+		advise_hint(s,
+			    MESSAGE(HINT_TIMEOUT_TOO_LITTLE, t.found.at->changes->setting,
+				    message_duration(wait->limit_ns),
+				    message_duration(wait->outage_ns - t.gain_ns)));
 	else if (t.found.len)
 		next_steps_add(&s->found, t.found.at[--t.found.len]);
 	next_steps_release(&t.found);
