@@ -1,25 +1,6 @@
 /* total.c - the counts of records: of each subject with its doubts, and joined over all of them. */
 #include "analyse/application/subject.h"
 
-enum stage_place { STAGE_ON_THE_WAY = 1, STAGE_LAST = 2 };
-
-/* Where the topic is a stage of ids: enum stage_place; 0: nowhere. */
-static unsigned topic_stage_places(const struct plan *plan, const char *topic)
-{
-	unsigned places = 0;
-
-	for (size_t i = 0; i < plan->n_workloads; i++) {
-		const struct workload_plan *w = &plan->workloads[i];
-
-		for (size_t s = 0; s < w->n_arrives; s++)
-			if (w->arrives[s].kind == STAGE_TOPIC &&
-			    strcmp(w->arrives[s].target, topic) == 0)
-				places |= !stage_is_last(w, s) ? STAGE_ON_THE_WAY
-							       : STAGE_LAST;
-	}
-	return places;
-}
-
 static uint64_t client_damage_at_stages(const struct findings *f,
 					const struct captured_client *c,
 					enum damage_kind kind, unsigned places)

@@ -3,6 +3,7 @@
 #include "analyse/common/faults.h"
 #include "base/mem.h"
 #include "base/sort.h"
+#include "model/plan/path.h"
 
 /* A record that was acknowledged this shortly before a fault is taken for its victim. */
 #define BEFORE_FAULT_NS (2 * NS_PER_S)
@@ -251,6 +252,8 @@ struct unknown_places {
 		uint64_t records;
 		unsigned open;
 	} of[PLACE_NOT_READ + 1];
+	/* Copies that may be other events, in topics whose duplicates count. */
+	uint64_t equals;
 };
 
 static void unknown_places_add(struct unknown_places *all, const struct send *s,
@@ -327,6 +330,7 @@ static void record_count(const struct captured_run *run, const struct send *firs
 			 struct unknown_places *unknown)
 {
 	struct tally *n = &first->batch->connection->client->records;
+	uint64_t equals_before = n->maybe_duplicated;
 	struct record_fate fate = record_fate_of(first);
 	unsigned open = fate.unknown_copies && fate.copies + fate.unknown_copies > 1
 				? OPEN_DUPLICATED
@@ -353,6 +357,10 @@ static void record_count(const struct captured_run *run, const struct send *firs
 		client_add_damage(run, DAMAGE_ABANDONED, first, first, 1);
 	}
 	record_count_copies(run, &fate, n);
+	if (n->maybe_duplicated > equals_before &&
+	    !(topic_stage_places(&run->f->run->header.plan, first->batch->topic) &
+	      STAGE_ON_THE_WAY))
+		unknown->equals += n->maybe_duplicated - equals_before;
 	if (open)
 		unknown_places_add(unknown, fate.unknown, open);
 }
@@ -390,10 +398,9 @@ static void client_add_doubts(struct captured_run *run, struct captured_client *
 		captured_add_unobserved(
 			run, c, unknown->of[PLACE_REMOVED].open,
 			removed_text(removed->batch, unknown->of[PLACE_REMOVED].records));
-	if (c->records.maybe_duplicated && !client_may_send_again(run->f, c))
-		captured_add_unobserved(
-			run, c, OPEN_DUPLICATED,
-			MESSAGE(UNSEEN_EQUAL, c->records.maybe_duplicated));
+	if (unknown->equals && !client_may_send_again(run->f, c))
+		captured_add_unobserved(run, c, OPEN_DUPLICATED,
+					MESSAGE(UNSEEN_EQUAL, unknown->equals));
 }
 
 static int damages_compare(const void *left, const void *right)

@@ -65,6 +65,22 @@ bool stage_may_be_outbox(const struct workload_plan *w, size_t stage)
 		(stage_source(w, stage) == FROM_REQUEST && path_first_topic(w)));
 }
 
+unsigned topic_stage_places(const struct plan *plan, const char *topic)
+{
+	unsigned places = 0;
+
+	for (size_t i = 0; i < plan->n_workloads; i++) {
+		const struct workload_plan *w = &plan->workloads[i];
+
+		for (size_t s = 0; s < w->n_arrives; s++)
+			if (w->arrives[s].kind == STAGE_TOPIC &&
+			    strcmp(w->arrives[s].target, topic) == 0)
+				places |= !stage_is_last(w, s) ? STAGE_ON_THE_WAY
+							       : STAGE_LAST;
+	}
+	return places;
+}
+
 bool path_has_branches(const struct workload_plan *w)
 {
 	for (size_t i = 0; i < w->n_arrives; i++)

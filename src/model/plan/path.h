@@ -25,6 +25,9 @@ int stage_parent(const struct workload_plan *w, size_t stage);
 int stage_source(const struct workload_plan *w, size_t stage);
 /* A log behind it does not count, because it cannot show that duplicates are removed. */
 bool stage_is_last(const struct workload_plan *w, size_t stage);
+enum stage_place { STAGE_ON_THE_WAY = 1, STAGE_LAST = 2 };
+/* Where the topic is a stage of ids: enum stage_place; 0: nowhere. */
+unsigned topic_stage_places(const struct plan *plan, const char *topic);
 bool stage_has_log(const struct workload_plan *w, size_t stage);
 /* Is this service or program known to have the ids before they are at that stage? */
 bool path_passes_before(const struct workload_plan *w, int stage, const char *origin);

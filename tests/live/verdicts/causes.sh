@@ -224,7 +224,7 @@ judge_full_disk() {
 
 judge_near_limit() {
 	fails_by available
-	says 'Fix: add brokers or bandwidth.*each of the 2 running brokers had to carry about 1.09 MiB a second, and was limited to 960'
+	says 'Fix: add brokers or bandwidth.*each of the 2 running brokers had to carry about 1.1 MiB a second, and was limited to 960'
 	fixed_by 's/960KiB/4MiB/'
 }
 
