@@ -130,7 +130,7 @@ static bool sign_of_repetition(const struct sign_case *x)
 /* Where equal records are usual, only the ids show a repetition. */
 static bool sign_of_possible_retry(const struct sign_case *x)
 {
-	return x->c->seen->is_duplicated_open;
+	return x->c->seen->is_duplicated_open || x->c->seen->records.maybe_duplicated;
 }
 
 /* Of those that hold, the screen names the one with the most records, and then the earlier row. */

@@ -515,8 +515,8 @@ TEST(what_was_not_observed_is_not_zero)
 static struct message library_advice(const struct application_client *c,
 				     const struct client_problem *p)
 {
-	struct run run = {0};
-	struct next_steps steps = next_steps_of_problem(&(struct findings){.run = &run},
+	struct run empty = {0};
+	struct next_steps steps = next_steps_of_problem(&(struct findings){.run = &empty},
 							c, p);
 	struct message m = steps.len ? steps.at->text : MESSAGE_NONE;
 
