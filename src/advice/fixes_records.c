@@ -155,7 +155,7 @@ static const struct fix_row record_fix_rows[] = {
 	{"longer-retention", FIX_SKIP, SKIP_RETENTION, RANK_DECIDES, {if_setting_is_known}, .say = say_skip_retention},
 	{"moved-offsets", FIX_SKIP, ANY_CAUSE, RANK_USUAL, SAYS(HINT_SKIP_MOVED), .is_hint = true},
 
-	{"untraced-loss", FIX_IDS, ANOMALY_LOST, RANK_USUAL, SAYS(ARRIVAL_NEXT_LOST), .is_hint = true},
+	{"untraced-loss", FIX_IDS, ANOMALY_LOST, RANK_USUAL, SAYS(ARRIVAL_HINT_LOST), .is_hint = true},
 	{"ignore-known-ids", FIX_IDS, ANOMALY_DUPLICATED, RANK_USUAL, SAYS(ARRIVAL_NEXT_DUPLICATED)},
 	{"keep-running", FIX_STALL, ANY_CAUSE, RANK_DECIDES, .say = say_keep_running},
 };

@@ -98,11 +98,24 @@ static int64_t window_catching_up_ns(const struct window *w)
 	       w->why.ns[REASON_STALE_METADATA];
 }
 
+/* The time that may be the machine's. Without the brokers' state it is not given as the reason, but it still leaves a doubt. */
+static int64_t window_busy_ns(const struct findings *f, const struct window *w)
+{
+	struct span all = window_middles(w);
+	int64_t unknown = w->why.ns[REASON_UNKNOWN];
+
+	return w->why.ns[REASON_BUSY_MACHINE] +
+	       (machine_load_in(f, all.from_ns, all.to_ns).explains_ns >= unknown
+			? unknown
+			: 0);
+}
+
 /* The time of which the rules have found that the machine does not explain it. */
-static int64_t window_not_busy_ns(const struct window *w)
+static int64_t window_not_busy_ns(const struct findings *f, const struct window *w)
 {
 	return w->why.ns[REASON_CLIENT_ARTEFACT] + w->why.ns[REASON_BACKLOG] +
-	       w->why.ns[REASON_ANSWERS_LATE] + w->why.ns[REASON_UNKNOWN];
+	       w->why.ns[REASON_ANSWERS_LATE] + w->why.ns[REASON_UNKNOWN] +
+	       w->why.ns[REASON_BUSY_MACHINE] - window_busy_ns(f, w);
 }
 
 /* The longest time for which a node ran, but did not respond: it was starting. */
@@ -136,9 +149,9 @@ static int64_t window_unexplained_ns(const struct findings *f, const struct wind
 				     struct span part)
 {
 	int64_t most = machine_load_in(f, part.from_ns, part.to_ns).explains_ns;
-	int64_t busy = w->why.ns[REASON_BUSY_MACHINE];
+	int64_t busy = window_busy_ns(f, w);
 	int64_t slow = window_passed_by_itself(f, w)
-			       ? span_ns(window_middles(w)) - window_not_busy_ns(w)
+			       ? span_ns(window_middles(w)) - window_not_busy_ns(f, w)
 			       : busy + window_catching_up_ns(w) +
 					 node_starting_ns(f, part);
 	int64_t ns;
@@ -245,8 +258,7 @@ struct caveat *busy_outage_caveat(const struct evaluation *j, const struct targe
 	part = window_in_scope(j, l.window);
 	load = machine_load_in(j->f, part.from_ns, part.to_ns);
 	/* The machine's part of a long outage may be too short to show in all of it. */
-	load.is_busy |= l.window->why.ns[REASON_BUSY_MACHINE] > 0 &&
-			load.others_share > 0;
+	load.is_busy |= window_busy_ns(j->f, l.window) > 0 && load.others_share > 0;
 	return load.is_busy ? caveat_new(CODE_MACHINE_BUSY, busy_message(load)) : NULL;
 }
 

@@ -203,6 +203,11 @@ const struct glossary_row kafka_concepts[] = {
 	{"rebalance", "rebalancing|assigned|assignment",
 	 "a consumer group assigns its partitions anew, because a member joined, left or was "
 	 "silent for its session. Partitions that change their member are not read meanwhile"},
+	{"cooperative rebalance", "cooperative",
+	 "a rebalance in which the members keep reading the partitions that stay with them"},
+	{"worker", NULL, "a process of Kafka Connect, or a thread of a reader's pool"},
+	{"connector", "task",
+	 "a job of Kafka Connect, which copies data into or out of Kafka. Its tasks do the work"},
 	{"static member", "static",
 	 "a consumer with a group.instance.id: if it restarts within its session, it gets its "
 	 "partitions back without a rebalance"},

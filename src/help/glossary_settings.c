@@ -145,6 +145,12 @@ const struct glossary_row setting_concepts[] = {
 	{"max.poll.interval.ms", NULL,
 	 "of a consumer: how long the program may take between two polls before it loses its "
 	 "partitions"},
+	{"errors.tolerance", "errors.deadletterqueue.topic.name",
+	 "of a connector: skip records that cannot be converted, and put them into this topic"},
+	{"producer.override.enable.idempotence", NULL,
+	 "of a connector: enable.idempotence of its producers"},
+	{"scheduled.rebalance.max.delay.ms", NULL,
+	 "of a worker: how long the tasks of a stopped worker wait for its return"},
 	{"group.protocol", NULL,
 	 "of a consumer: classic, or consumer (Kafka 4), in which the coordinator assigns the "
 	 "partitions and the other members go on reading"},

@@ -72,7 +72,7 @@
 	X(ARRIVAL_EXAMPLE, "{0}; the first id is {1}", "{0}; первый идентификатор: {1}") \
 	X(ARRIVAL_MORE_LOST, "{0} more lost at other times", "в другое время потеряно ещё: {0}") \
 	X(ARRIVAL_MORE_DUPLICATED, "{0} more duplicated at other times", "дубликатов в другое время: {0}") \
-	X(ARRIVAL_NEXT_LOST, "the run does not show why; see whether the application answers, or commits its offset, before the next stage has confirmed a record", \
+	X(ARRIVAL_HINT_LOST, "the run does not show why; see whether the application answers, or commits its offset, before the next stage has confirmed a record", \
 	  "прогон не показывает почему; проверьте, не отвечает ли приложение и не фиксирует ли смещение раньше, чем следующий этап подтвердит запись") \
 	X(ARRIVAL_NEXT_DUPLICATED, "make the last stage ignore an id that it already has, because retries and redeliveries repeat records; for a topic, make the producer idempotent", \
 	  "пропускайте на последнем этапе уже известный идентификатор: при повторной отправке и доставке записи повторяются; если это топик, сделайте продюсер идемпотентным") \

@@ -4,6 +4,7 @@ Two sends with equal content may be one record or two. Only a plain retry is dec
 pair widens the bounds of the counts.
 """
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass, field
@@ -18,6 +19,7 @@ from capture import Capture, Client, Content, Write
 from cluster import Cluster
 
 UNREAD_TLS = 0
+OF_CONNECT_ITSELF = re.compile("-(configs|offsets|statuses)$")
 MEMBERS = ("sent", "acknowledged", "found", "lost", "unverified", "duplicated")
 
 
@@ -101,11 +103,12 @@ def grouped(sends: list[Send], key: Callable[[Send], Hashable]) -> list[list[Sen
     return list(groups.values())
 
 
-def is_one_record(sends: list[Send]) -> bool:
-    """Each send follows one that had ended without an acknowledgement. Another producer id may be a new process."""
+def is_one_record(sends: list[Send], ends: list[int]) -> bool:
+    """Each send follows one that had ended without an acknowledgement. After one of the `ends` of its service, or with another
+    producer id, it may be a new process."""
     return all(
         a.write.acks != 0 and not a.is_acknowledged and a.write.done <= b.write.sent
-        and a.write.producer_id == b.write.producer_id
+        and a.write.producer_id == b.write.producer_id and not any(a.write.sent < end < b.write.sent for end in ends)
         for a, b in pairwise(sends)
     )
 
@@ -142,7 +145,7 @@ def count_undecided(sends: list[Send]) -> Bounds:
     return Bounds(low, high)
 
 
-def count_records(sends: list[Send], first_fault: int) -> Bounds:
+def count_records(sends: list[Send], first_fault: int, ends: list[int]) -> Bounds:
     """Of one client in one topic. Where equal records are usual, a retry is not certain."""
     groups = grouped(sends, lambda send: send.content.hash)
     early = (
@@ -150,13 +153,13 @@ def count_records(sends: list[Send], first_fault: int) -> Bounds:
     )
     if any(len({send.content for send in group}) > 1 for group in early):
         groups = grouped(sends, lambda send: send.content)
-    equals = [group for group in groups if not is_one_record(group)]
+    equals = [group for group in groups if not is_one_record(group, ends)]
     may_be_usual = 10 * sum(len(group) - 1 for group in equals) > len(sends) or any(
         group[1].write.sent < first_fault for group in equals
     )
     return total(
         count_one(group)
-        if len(group) == 1 or (is_one_record(group) and not may_be_usual)
+        if len(group) == 1 or (is_one_record(group, ends) and not may_be_usual)
         else count_undecided(group)
         for group in groups
     )
@@ -173,10 +176,12 @@ class CapturedRecords:
         def writer(send: Send) -> tuple[Client, str]:
             return capture.clients[send.write.connection], capture.topics.get(send.write.topic, "")
 
-        self.counts = {
-            writer(sends[0]): count_records(sends, first_fault)
+        ends = [event["t"] for event in cluster.run.events("action", kind="kill", step="effective") if event["node"] < 0]
+        self.of_all = {
+            writer(sends[0]): count_records(sends, first_fault, ends)
             for sends in grouped(find_sends(capture), writer)
         }
+        self.counts = {key: bounds for key, bounds in self.of_all.items() if not OF_CONNECT_ITSELF.search(key[0].client_id or "")}
         self.total = total(self.counts.values())
 
     def in_topics(self, topics: set[str], without: set[Client]) -> Bounds:
@@ -270,8 +275,8 @@ def check_capture(cluster: Cluster, results: Json, remarks: Remarks) -> Captured
     for said in reported["clients"]:
         if not said["own"]:
             by_client[Client(*(said[key] for key in Client._fields))].append(said["records"])
-    for client in sorted(by_client.keys() | {client for client, _ in records.counts}, key=str):
-        bounds = total(bounds for (of, _), bounds in records.counts.items() if of == client)
+    for client in sorted(by_client.keys() | {client for client, _ in records.of_all}, key=str):
+        bounds = total(bounds for (of, _), bounds in records.of_all.items() if of == client)
         check_counts(str(client), by_client[client], bounds, remarks)
     if undecided := records.total.high["undecided"]:
         remarks.unchecked.append(f"whether {undecided} captured contents are one record or several")

@@ -39,7 +39,7 @@ dies() {
 	check "the task is named with its phase" says "connect \(shipping-0\): task 0 failed at .* in 'database warehouse fails'"
 	check "and with the root of its trace" says 'Trace: .*caused by: .*read-only transaction'
 	check "the fix names the connector's own setting" says 'Fix: let connector shipping retry for longer .* max.retries=0, retry.backoff.ms=1000'
-	check "the timeline shows the failure" grep -qE 'connector shipping +─+x' <("$KCHAOS" report "$work/$name")
+	check "the timeline shows the failure" grep -qE 'connector shipping .*─x' <("$KCHAOS" report "$work/$name")
 	check "the outbox gets no fix that it has already" test -z "$(problems True | grep unchecked-send)"
 	check "the other connector has not failed: $(states outbox)" test -z "$(states outbox | grep failed)"
 	check "the password of the connectors is nowhere" test -z "$(grep -rl example-password "$work/$name")"

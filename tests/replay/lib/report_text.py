@@ -96,6 +96,7 @@ def own_names(run, described, results):
     for client in (results.get("capture") or {}).get("clients", []):
         names |= {client["name"], client["client_id"], client["library"], client["library_version"], *client["topics_written"],
                   *client["topics_read"], *(group["name"] for group in client["groups"])}
+    names |= {x["name"] for x in (results.get("application") or {}).get("connectors", [])}
     names |= {x["name"] for x in results["coverage"] if x["kind"] == "store"}
     names |= {text for x in results["exits"] for text in (x["cause"], *x["log"])}
     names |= {x[key] for x in results["cluster"]["user_data"] for key in ("topic", "group", "detail")}

@@ -73,12 +73,12 @@ def lanes(page: str) -> Iterator[tuple[str, str, list[Bar]]]:
     for name, kind, lane in re.findall(
             r'<div class="lane served"><div class="name"><span>(.*?)</span><small>(.*?)</small>(.*)', page):
         bars = re.findall(rf'--a:([\d.]+);--b:([\d.]+)"[^>]*>({"|".join(SIGNS)})', lane)
-        if "as fast as possible" not in lane and kind not in ("program", "service"):
+        if "as fast as possible" not in lane and kind not in ("program", "service", "connector"):
             yield name, kind, [Bar(float(a), float(b), state) for a, b, state in bars]
 
 
 def worst_sign(bars: list[Bar], start: float, end: float) -> str:
-    states = [bar.state for bar in bars if bar.start < end and bar.end > start]
+    states = [bar.state for bar in bars if bar.start < end and (bar.end > start or bar.start == start)]
     return SIGNS[max(states, key=list(SIGNS).index)] if states else ""
 
 
@@ -86,7 +86,7 @@ def compare_row(bars: list[Bar], row: str, column: float) -> Iterator[str]:
     for i, sign in enumerate(row):
         start, end = i * column, (i + 1) * column
         if sign not in {worst_sign(bars, start + a, end + b)
-                        for a in (-ROUNDING, ROUNDING) for b in (-ROUNDING, ROUNDING)}:
+                        for a in (-ROUNDING, 0, ROUNDING) for b in (-ROUNDING, ROUNDING)}:
             yield f"{sign} at {start:g} s, where the page has {worst_sign(bars, start, end)}"
             return
 

@@ -14,7 +14,7 @@ RUNS = {
     "streams-bugs": ("pass", "`processed-twice` (app)"),
     "design-dual-write": ("pass", "`dual-write` (api)"),
     "stores-branches": ("pass", "`skipped-after-error` (second)"),
-    "stores-two-records": ("inconclusive", "6 records may be duplicated"),
+    "stores-two-records": ("pass", "`unchecked-send` (first)"),
     "kafka-go-bugs": ("inconclusive", "acks=0"),
     "live-check-bugs": ("inconclusive", "stayed away"),
     "stores-emptied": ("inconclusive", "hides any other loss"),

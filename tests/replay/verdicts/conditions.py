@@ -64,7 +64,8 @@ SIGNS: dict[tuple[str, str], Callable[[Run, Json, Json], bool]] = {
     and any(map(hits_kafka, run.actions)),
     ("no-idempotence", "repeated"): lambda run, c, p: any(
         not x["idempotent"] and x["records"]["duplicated"] + x["rewritten"] for x in run.captured(c)),
-    ("no-idempotence", "equal-records"): lambda run, c, p: any(not x["idempotent"] and not x["duplicated_observed"] for x in run.captured(c)),
+    ("no-idempotence", "equal-records"): lambda run, c, p: any(not x["idempotent"] and (not x["duplicated_observed"] or x["records"]["maybe_duplicated"])
+                                                               for x in run.captured(c)),
 }
 NAMES_CAUSE = {kind for kind, _ in SIGNS}
 

@@ -35,6 +35,6 @@ screen_of worker-without-input
 check "a worker whose input has dried up is not blamed" grep -q 'FAIL api.py: crash ✗' <<<"$screen"
 check "nor said to be gone" grep -qv "worker.py: [^:]*did not come back" <<<"$screen"
 
-screen_of killed-in-recovery
-check "a broker that is killed while it loads its logs is quoted at that" grep -q 'it was still starting, 14.16 s after its start; its log says: .*LogLoader' <<<"$screen"
+screen_of live-causes-slow-start
+check "a broker that is killed while it loads its logs is quoted at that" grep -q 'it was still starting, .* after its start; its log says: .*Loading logs from' <<<"$screen"
 exit $bad

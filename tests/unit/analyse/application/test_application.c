@@ -487,10 +487,15 @@ TEST(a_slow_start_is_not_one_bootstrap_server)
 
 TEST(losses_and_duplicates_are_named_by_the_settings)
 {
+	struct client_damage lost = {{.kind = DAMAGE_LOST, .records = 7},
+				     .topic = orders};
+
 	clients[0].acks = USED_ACKS_1;
 	clients[0].is_idempotent = false;
 	clients[0].family = FAMILY_SARAMA;
 	clients[0].records = (struct tally){.acked = 90, .lost = 7};
+	clients[0].damages = &lost;
+	clients[0].n_damages = 1;
 	assert_problems("api: acks-1 no-idempotence?");
 	ck_assert(story_has("90 acknowledged, 7 lost, 0 duplicated"));
 	ck_assert(story_has("Fix: set Producer.RequiredAcks = sarama.WaitForAll"));
@@ -613,7 +618,10 @@ TEST(with_acks_0_the_ids_and_the_capture_give_one_count)
 	struct stage_plan stage = {.kind = STAGE_TOPIC, .target = orders, .times = 1};
 	struct workload_plan requests = {.name = api, .arrives = &stage, .n_arrives = 1};
 	struct arrival_stage_finding found = {.lost = 144};
-	struct arrival_finding ids = {.stages = &found, .tally.lost = 144};
+	struct arrival_group missing = {{.kind = DAMAGE_LOST, .records = 144},
+					.is_during = true};
+	struct arrival_finding ids = {
+		.stages = &found, .groups = &missing, .n_groups = 1, .tally.lost = 144};
 	struct client_damage in_vain = {{.kind = DAMAGE_ABANDONED, .records = 64},
 					.topic = orders};
 
@@ -671,7 +679,10 @@ TEST(records_are_counted_as_their_requests)
 	struct stage_plan stage = {.kind = STAGE_TOPIC, .target = orders, .times = 2};
 	struct workload_plan requests = {.name = api, .arrives = &stage, .n_arrives = 1};
 	struct arrival_stage_finding found = {.lost = 56, .lost_copies = 112};
-	struct arrival_finding ids = {.stages = &found, .tally.lost = 56};
+	struct arrival_group missing = {{.kind = DAMAGE_LOST, .records = 56},
+					.is_during = true};
+	struct arrival_finding ids = {
+		.stages = &found, .groups = &missing, .n_groups = 1, .tally.lost = 56};
 	struct client_damage lost = {{.kind = DAMAGE_LOST, .records = 48},
 				     .topic = orders};
 
