@@ -9,8 +9,8 @@ enum { SCREEN_LINES = 23 };
 /* All of the screen of a scenario that has passed, at the usual width; what it may take to tell the outages of writing
  * and reading; and the outages that it keeps in any case: at all, and of writing and reading. */
 enum { PASS_LINES = 38, PASS_LINES_MOST = 46, LEAST_OUTAGES = 2, LEAST_OF_CLIENTS = 3 };
-/* All of the screen of `check`, for up to CHECK_CLIENTS clients; and what each further one may add. */
-enum { CHECK_LINES = 33, CHECK_CLIENTS = 3, CLIENT_LINES = 4 };
+/* All of the screen of `check`, for up to CHECK_CLIENTS clients; and what each further one may add, and each sign of a cause. */
+enum { CHECK_LINES = 33, CHECK_CLIENTS = 3, CLIENT_LINES = 4, SIGN_LINES = 2 };
 
 /* What a screen may do without. Of two sets, the larger number is the better one. */
 enum { WITH_CLUSTER = 1, WITH_CLIENTS = 2, WITH_TIMELINE = 4, WITH_PATH = 8 };
@@ -136,6 +136,15 @@ static size_t screen_count_lines(const struct text *t, const struct screen *s,
 	return lines;
 }
 
+static size_t client_count_signs(const struct application_client *c)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < c->n_problems; i++)
+		n += c->problems[i].sign && !c->problems[i].is_risk;
+	return n;
+}
+
 /* Of `check` the whole screen must fit, of other runs the verdict and what follows it. */
 static bool screen_fits(const struct text *t, const struct screen *s)
 {
@@ -145,7 +154,8 @@ static bool screen_fits(const struct text *t, const struct screen *s)
 		/* The line "page" is counted in any case, so a stored run shows the same. */
 		most = s->dir ? CHECK_LINES : CHECK_LINES - 1;
 		for (struct subject c = {0}; subject_next_client(t->f, &c);)
-			most += ++clients > CHECK_CLIENTS ? CLIENT_LINES : 0;
+			most += (++clients > CHECK_CLIENTS ? CLIENT_LINES : 0) +
+				SIGN_LINES * client_count_signs(c.client);
 	}
 	return screen_count_lines(t, s, t->width, s->is_check) <= most;
 }

@@ -18,8 +18,8 @@ import kept
 COLUMNS, LINES = 80, 24
 # The prompt takes a line, and `kchaos run` names the page and the details in two more.
 VISIBLE = LINES - 3
-# Of `check` with up to three clients, without the line that names the page; and for each further client.
-CHECK_LINES, CLIENT_LINES = 32, 4
+# Of `check` with up to three clients, without the line that names the page; for each further client, and each sign of a cause.
+CHECK_LINES, CLIENT_LINES, SIGN_LINES = 32, 4, 2
 FIX = ("    Fix: ", "    Hint: ")
 VERDICT = re.compile(r"(PASS|FAIL|INCONCLUSIVE)  ")
 # An action that is told by its keyword: "+6.0 s  rate kafka3".
@@ -83,7 +83,8 @@ def is_check(results: dict) -> bool:
 
 def check_application(results: dict, lines: list[str]) -> Iterator[str]:
     clients, sentence, text = results["application"]["clients"], results["sentence"], joined(lines)
-    if len(lines) > CHECK_LINES + CLIENT_LINES * max(len(clients) - 3, 0):
+    signs = sum(bool(p["sign"]) and not p["risk"] for client in clients for p in client["problems"])
+    if len(lines) > CHECK_LINES + CLIENT_LINES * max(len(clients) - 3, 0) + SIGN_LINES * signs:
         yield f"{len(lines)} lines for {len(clients)} clients"
     if results["verdict"] == "fail" and len(clients) <= 3 and len(f"FAIL  {sentence}") > COLUMNS:
         yield f"the verdict takes more than a line: {sentence}"
