@@ -12,18 +12,20 @@
 #define BACKLOG_PAUSE_NS (AUTO_COMMIT_NS - 300 * NS_PER_MS)
 /* After this time, a reader has usually finished the backlog. */
 #define BACKLOG_COMMIT_NS (2 * NS_PER_S)
+/* The first commit may be for a record that was in hand before the pause. The next ones get this time to reach the middle of the backlog. */
+#define BACKLOG_MIDDLE_NS (250 * NS_PER_MS)
 #define BACKLOG_LOOK_NS   (2 * NS_PER_MS)
 
 /* Fewer records are no backlog. */
 enum { BACKLOG_LEAST = 4 };
 
-/* 1: it has committed since that was noted; 0: not until then. */
+/* 1: it has committed at least these records since its commits were noted; 0: not until then. */
 static int backlog_await_commit(struct reading_parts *all, const struct reading_part *p,
-				int64_t until_ns, struct err *e)
+				int64_t records, int64_t until_ns, struct err *e)
 {
 	const struct action_ctx *ctx = all->ctx;
 
-	while (!reading_part_progress(all, p, NULL)) {
+	while (reading_part_progress(all, p, NULL) < records) {
 		if (clock_now(ctx->clock) >= until_ns)
 			return 0;
 		if (action_sleep(ctx, clock_now(ctx->clock) + BACKLOG_LOOK_NS, e) < 0)
@@ -41,7 +43,7 @@ static int backlog_build(struct chain *s, struct reading_parts *all,
 	for (size_t i = 0; i < all->len; i++)
 		(void)reading_part_note_commits(all, &all->at[i]);
 	for (size_t i = 0; i < all->len; i++)
-		if (backlog_await_commit(all, &all->at[i], until_ns, e) < 0)
+		if (backlog_await_commit(all, &all->at[i], 1, until_ns, e) < 0)
 			return -1;
 	until_ns = clock_now(s->ctx->clock) + BACKLOG_PAUSE_NS;
 	if (application_change(s, "pause-client", "pause", readers, e) < 0)
@@ -60,8 +62,11 @@ static int backlog_kill_part(struct chain *s, struct reading_parts *all,
 	if (application_change(s, "start-client", "unpause", &p->parts, e) < 0)
 		return -1;
 	has_committed = backlog_await_commit(
-		all, p, clock_now(s->ctx->clock) + BACKLOG_COMMIT_NS, e);
+		all, p, 1, clock_now(s->ctx->clock) + BACKLOG_COMMIT_NS, e);
 	if (has_committed < 0 ||
+	    (has_committed &&
+	     backlog_await_commit(all, p, reading_part_backlog(all, p) / 2,
+				  clock_now(s->ctx->clock) + BACKLOG_MIDDLE_NS, e) < 0) ||
 	    application_change(s, "kill-client", "kill", &p->parts, e) < 0)
 		return -1;
 	records = reading_part_backlog(all, p);
