@@ -3,8 +3,6 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define Z_95 1.96
-
 /* How many times as much the buckets' shares spread as those of independent records would; at least 1. */
 static double interval_overdispersion(double p, double n, const struct bucket_count *b,
 				      size_t len)
@@ -23,16 +21,6 @@ static double interval_overdispersion(double p, double n, const struct bucket_co
 	return sum > 1 ? sum : 1;
 }
 
-static struct interval wilson(double p, double n)
-{
-	double z2 = Z_95 * Z_95, spread = 1 + z2 / n,
-	       middle = (p + z2 / (2 * n)) / spread;
-	double half = Z_95 / spread * sqrt(p * (1 - p) / n + z2 / (4 * n * n));
-
-	/* At the ends the formula is exact but for rounding. */
-	return (struct interval){p <= 0 ? 0 : middle - half, p >= 1 ? 1 : middle + half};
-}
-
 struct interval interval_share(uint64_t k, uint64_t n, const struct bucket_count *buckets,
 			       size_t n_buckets)
 {
@@ -41,7 +29,7 @@ struct interval interval_share(uint64_t k, uint64_t n, const struct bucket_count
 	if (n == 0)
 		return (struct interval){0, 1};
 	p = (double)k / (double)n;
-	return wilson(
+	return wilson_interval(
 		p, (double)n / interval_overdispersion(p, (double)n, buckets, n_buckets));
 }
 
@@ -82,8 +70,9 @@ struct interval interval_percentile(const struct hist *h, unsigned permyriad,
 	if (h->count && lower >= 1)
 		i.lo = latency_lower_bound(
 			hist_percentile(h, (unsigned)floor(lower / n * 10000)));
-	if (h->count && upper <= n)
-		i.hi = (double)hist_percentile(h, (unsigned)ceil(upper / n * 10000));
+	if (h->count)
+		i.hi = (double)hist_percentile(
+			h, (unsigned)ceil(fmin(upper / n, 1) * 10000));
 	interval_widen(&i, over_time, n_over_time);
 	return i;
 }

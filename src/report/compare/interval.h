@@ -7,10 +7,7 @@
 #define REPORT_COMPARE_INTERVAL_H
 
 #include "base/hist.h"
-
-struct interval {
-	double lo, hi; /* hi may be infinite */
-};
+#include "base/statistics.h"
 
 /* What became of the records of a bucket of time. */
 struct bucket_count {
@@ -23,7 +20,7 @@ struct bucket_count {
 struct interval interval_share(uint64_t k, uint64_t n, const struct bucket_count *buckets,
 			       size_t n_buckets);
 
-/* A percentile in ns: the order statistics that enclose it with 95 %, what a bucket of the histogram hides,
+/* A percentile in ns: the order statistics that enclose it with 95 % (with few records: the maximum), what a bucket of the histogram hides,
  * and where it was in the middle 80 % of the buckets of time (`over_time`, which is sorted): a run wanders,
  * and the next one elsewhere. */
 struct interval interval_percentile(const struct hist *h, unsigned permyriad,
