@@ -30,4 +30,9 @@ int admin_has_topic(struct cluster *c, const char *name, int64_t timeout_ns, boo
 int admin_has_group(struct cluster *c, const char *name, int64_t timeout_ns, bool *out,
 		    struct err *e);
 
+/* Has each broker said that it knows no topic, not even an internal one? */
+bool admin_lacks_topics(struct cluster *c);
+/* Only for a cluster in which kchaos has made them all. Waits until admin_lacks_topics(). */
+int admin_delete_all_topics(struct cluster *c, int64_t timeout_ns, struct err *e);
+
 #endif

@@ -65,6 +65,9 @@ static void fix_candidates_add_printed(struct fix_candidates *all,
 			has_first |= steps.at[k].sets.len > 0;
 			fix_candidates_add(&single, &steps.at[k].sets);
 			sets_merge(&together, &steps.at[k].sets);
+			if (steps.at[k].sets.len && steps.at[k].cost.en)
+				pair_list_set(&all->costs, steps.at[k].sets.items[0],
+					      steps.at[k].cost.en);
 		}
 		next_steps_release(&steps);
 	}
@@ -129,6 +132,7 @@ void fix_candidates_extend(struct fix_candidates *all, size_t tried,
 		is_news |= !text_list_has(&all->printed, printed.at->items[i]);
 	if (is_news) {
 		text_list_copy(&all->printed, printed.at);
+		pair_list_copy(&all->costs, &printed.costs);
 		sets_merge(&both, printed.at);
 		sets_merge(&both, &all->at[tried]);
 		fix_candidates_add(all, &both);
@@ -150,6 +154,40 @@ void fix_candidates_release(struct fix_candidates *all)
 		text_list_release(&all->at[i]);
 	free(all->at);
 	text_list_release(&all->printed);
+	pair_list_release(&all->costs);
+}
+
+char *fix_advised_cost(const struct fix_candidates *all, size_t candidate)
+{
+	const struct text_list *sets = &all->at[candidate];
+	struct strbuf text = STRBUF_INIT;
+
+	for (size_t i = 0; i < sets->len; i++) {
+		const char *cost = pair_list_get(&all->costs, sets->items[i]);
+
+		if (cost && !strstr(strbuf_text(&text), cost))
+			strbuf_addf(&text, "%s%s", text.len ? "; " : "", cost);
+	}
+	return text.len ? strbuf_detach(&text) : NULL;
+}
+
+/* Each further candidate is a further chance of an accident, so it needs more evidence. Three against three are exactly at the limit. */
+bool fix_is_proven(struct proportion controls, size_t passes, size_t tried)
+{
+	return fisher_p_rarer(controls, (struct proportion){0, passes}) * (double)tried <=
+	       SIGNIFICANCE * (1 + 1e-9);
+}
+
+size_t fix_rounds_to_prove(struct proportion controls, size_t tried)
+{
+	/* The run that began the trials counts for the estimate. */
+	for (size_t n = controls.n + 1; n <= FIX_ROUNDS_MAX; n++)
+		if (fix_is_proven(
+			    (struct proportion){n * (controls.k + 1) / (controls.n + 1),
+						n},
+			    n, tried))
+			return n;
+	return 0;
 }
 
 static bool findings_have_fault_like(const struct findings *f,
@@ -190,30 +228,6 @@ static bool losses_were_asked_for(const struct findings *failed,
 	for (const struct loss *l = NULL; (l = subject_next_loss(tried, NULL, l));)
 		unclean += l->cause == LOSS_UNCLEAN_ELECTION ? l->damage.records : 0;
 	return is_asked && unclean && unclean == findings_total(tried, DAMAGE_LOST, NULL);
-}
-
-static void cost_add_count(struct strbuf *text, uint64_t before, uint64_t after,
-			   const char *what)
-{
-	if (after > before)
-		strbuf_addf(text, "%s%" PRIu64 " %s instead of %" PRIu64,
-			    text->len ? ", " : "", after, what, before);
-}
-
-char *fix_measured_cost(const struct findings *failed, const struct findings *tried)
-{
-	struct tally before = subject_of_producers(failed, NULL).tally,
-		     after = subject_of_producers(tried, NULL).tally;
-	struct strbuf text = STRBUF_INIT;
-	struct message lost = MESSAGE(PAGE_LOST, records_owner(tried, ALL_SOURCES, NULL));
-	struct message twice = MESSAGE(FIGURE_DUPLICATED, MESSAGE_PLAIN(OWNER_KCHAOS));
-
-	cost_add_count(&text, findings_total(failed, DAMAGE_LOST, NULL),
-		       findings_total(tried, DAMAGE_LOST, NULL), lost.en);
-	cost_add_count(&text, before.duplicated, after.duplicated, twice.en);
-	cost_add_count(&text, before.rejected + before.unknown,
-		       after.rejected + after.unknown, "failed writes");
-	return text.len ? strbuf_detach(&text) : NULL;
 }
 
 char *fix_objection(const struct findings *failed, const struct findings *tried)

@@ -374,6 +374,11 @@ int cluster_leave_network(struct cluster *c, const char *line, struct strbuf *di
 	return c->ops->leave ? c->ops->leave(c, line, did, e) : 0;
 }
 
+void cluster_take_over(struct cluster *c)
+{
+	c->is_taken_over = true;
+}
+
 bool cluster_is_adopted(const struct cluster *c)
 {
 	return c->is_adopted;

@@ -117,6 +117,9 @@ void cluster_image_env(const char *image, struct text_list *out);
 int cluster_lock(struct cluster *c, const char *dir, bool is_successor, struct err *e);
 void cluster_unlock(struct cluster *c);
 
+/* Before cluster_up(): an earlier run of the series has left the project running, so nothing is started. */
+void cluster_take_over(struct cluster *c);
+
 /* Before cluster_up(): log directories that would be in the containers of the nodes get anonymous volumes. */
 void cluster_use_log_volumes(struct cluster *c);
 

@@ -86,6 +86,7 @@ struct cluster {
 		bool is_optional;
 	} * required; /* of cluster_require_service() */
 	size_t n_required;
+	bool is_taken_over; /* of cluster_take_over() */
 	int64_t deletion_ns; /* how long to try to delete a topic or group; 0: the usual time */
 	bool wants_all_services;
 	bool is_adopted;

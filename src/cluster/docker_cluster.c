@@ -286,7 +286,9 @@ static int docker_lock_project(struct cluster *c, const char *dir, bool is_succe
 
 	docker_unlock_project(c);
 	d->lock = docker_lock_new(c->topology.project, dir, is_successor);
-	return d->compose ? 0 : lock_attached(d, e); /* else docker_up() begins */
+	return d->compose && !c->is_taken_over
+		       ? 0
+		       : lock_attached(d, e); /* else docker_up() begins */
 }
 
 static const struct cluster_ops docker_ops = {

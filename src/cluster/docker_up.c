@@ -101,6 +101,11 @@ static int startup_reuse_cluster(struct startup *u, struct err *e)
 		topology_release(&found);
 		return -1;
 	}
+	/* The containers may run a stand-in for the image that the file names. */
+	if (c->is_taken_over) {
+		free(found.image);
+		found.image = xstrdup_or_null(c->topology.image);
+	}
 	topology_release(&c->topology);
 	c->topology = found;
 	(void)progress_report(u->progress, "already up");
@@ -116,7 +121,7 @@ static int startup_check_existing(struct startup *u, struct err *e)
 		return -1;
 	if (containers + networks == 0)
 		return 0;
-	if (containers > 0 && u->cluster->opts.reuse)
+	if (containers > 0 && (u->cluster->opts.reuse || u->cluster->base.is_taken_over))
 		return startup_reuse_cluster(u, e);
 	return err_set(
 		e, CODE_CLUSTER_EXISTS,

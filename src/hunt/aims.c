@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "hunt/hunted_scenario.h"
 #include "model/plan/action.h"
+#include "model/plan/expectation.h"
 #include "predict/failover_settings.h"
 #include "yaml/emit.h"
 
@@ -38,6 +39,13 @@ enum hunt_timeouts { WAITS_FOR_SESSION, WAITS_FOR_LAG, WAITS_FOR_CLIENT };
 /* NEEDS_FENCING: it prepares a power cut, and the quorum must survive it. */
 enum hunt_need { NEEDS_NOTHING, NEEDS_PEERS, NEEDS_SECOND_COPY, NEEDS_FENCING };
 
+#define DOES(anomaly) (1U << ANOMALY_##anomaly)
+/* What a fault is known for: a leader's log ends early, a write is sent twice, a client is replaced. */
+#define DOES_TRUNCATE (DOES(LOST) | DOES(VANISHED) | DOES(INCONSISTENT_OFFSET))
+#define DOES_RETRY \
+	(DOES(DUPLICATED) | DOES(REORDERED) | DOES(ABORTED_READ) | DOES(TORN_TRANSACTION))
+#define DOES_REPLACE (DOES(NOT_EXACTLY_ONCE) | DOES(SKIPPED) | DOES(TORN_TRANSACTION))
+
 /* Only what Kafka promises to survive: no disk is lost, and at most one node loses power at a time. */
 /* clang-format off */
 static const struct hunt_fault_row {
@@ -45,29 +53,30 @@ static const struct hunt_fault_row {
 	unsigned roles, flags;
 	enum hunt_timeouts timeouts;
 	enum hunt_need need;
+	unsigned known_for;
 } hunt_fault_rows[] = {
 	{"killed", "kill", "", ON(LEADER) | ON(LAST_IN_SYNC) | ON(CONTROLLER) | ON_COORDINATORS | ON(ALL),
-		AIM_ENDS, WAITS_FOR_SESSION, NEEDS_NOTHING},
+		AIM_ENDS, WAITS_FOR_SESSION, NEEDS_NOTHING, DOES_TRUNCATE},
 	{"stopped", "stop", ", timeout: 10s", ON(LEADER),
-		AIM_ENDS | AIM_OPENS, WAITS_FOR_SESSION, NEEDS_NOTHING},
+		AIM_ENDS | AIM_OPENS, WAITS_FOR_SESSION, NEEDS_NOTHING, 0},
 	{"power cut", "power-cut", "", ON(LEADER) | ON(LAST_IN_SYNC),
-		AIM_ENDS | AIM_OPENS | AIM_LOSES_CACHE, WAITS_FOR_SESSION, NEEDS_SECOND_COPY},
+		AIM_ENDS | AIM_OPENS | AIM_LOSES_CACHE, WAITS_FOR_SESSION, NEEDS_SECOND_COPY, DOES_TRUNCATE},
 	{"paused", "pause", "", ON(LEADER) | ON(FOLLOWERS) | ON(CONTROLLER) | ON_COORDINATORS,
-		AIM_FREEZES | AIM_SILENCES | AIM_NEEDS_RUNNING, WAITS_FOR_SESSION, NEEDS_NOTHING},
+		AIM_FREEZES | AIM_SILENCES | AIM_NEEDS_RUNNING, WAITS_FOR_SESSION, NEEDS_NOTHING, 0},
 	{"cut off from nodes", "partition", "", ON(LEADER) | ON(LAST_IN_SYNC) | ON(CONTROLLER) | ON(TRANSACTIONS),
-		0, WAITS_FOR_SESSION, NEEDS_PEERS},
+		0, WAITS_FOR_SESSION, NEEDS_PEERS, DOES_TRUNCATE},
 	{"cut off from controllers", "partition", ", listener: controller", ON(LEADER),
-		0, WAITS_FOR_SESSION, NEEDS_PEERS},
+		0, WAITS_FOR_SESSION, NEEDS_PEERS, 0},
 	{"cut off from controllers", "partition", ", listener: controller", ON(FOLLOWERS),
-		AIM_OPENS, WAITS_FOR_SESSION, NEEDS_FENCING},
+		AIM_OPENS, WAITS_FOR_SESSION, NEEDS_FENCING, 0},
 	{"cut off from replication", "partition", ", listener: replication", ON(FOLLOWERS),
-		AIM_OPENS, WAITS_FOR_LAG, NEEDS_PEERS},
+		AIM_OPENS, WAITS_FOR_LAG, NEEDS_PEERS, 0},
 	{"cut off from clients", "partition", ", from: clients, direction: in", ON(LEADER) | ON_COORDINATORS,
-		AIM_SILENCES, WAITS_FOR_CLIENT, NEEDS_NOTHING},
+		AIM_SILENCES, WAITS_FOR_CLIENT, NEEDS_NOTHING, DOES_RETRY},
 	{"responses lost", "lose-responses", "", ON(LEADER) | ON_COORDINATORS,
-		AIM_SILENCES | AIM_NEEDS_RUNNING, WAITS_FOR_CLIENT, NEEDS_NOTHING},
-	{"killed", "kill-client", "", ON(CLIENT), AIM_HITS_CLIENT, WAITS_FOR_CLIENT, NEEDS_NOTHING},
-	{"paused", "pause-client", "", ON(CLIENT), AIM_HITS_CLIENT | AIM_OPENS, WAITS_FOR_CLIENT, NEEDS_NOTHING},
+		AIM_SILENCES | AIM_NEEDS_RUNNING, WAITS_FOR_CLIENT, NEEDS_NOTHING, DOES_RETRY},
+	{"killed", "kill-client", "", ON(CLIENT), AIM_HITS_CLIENT, WAITS_FOR_CLIENT, NEEDS_NOTHING, DOES_REPLACE},
+	{"paused", "pause-client", "", ON(CLIENT), AIM_HITS_CLIENT | AIM_OPENS, WAITS_FOR_CLIENT, NEEDS_NOTHING, DOES_REPLACE},
 };
 /* clang-format on */
 
@@ -274,6 +283,17 @@ static void finder_count_nodes(const struct aim_finder *x, struct hunt_aim *a,
 		a->flags |= AIM_LEAVES_NO_BROKER;
 }
 
+static bool finder_expects_against(const struct aim_finder *x,
+				   const struct hunt_fault_row *row)
+{
+	const struct plan *p = &x->f->run->header.plan;
+
+	for (size_t i = 0; i < p->n_expects; i++)
+		if (row->known_for & 1U << expect_counts(&p->expects[i]))
+			return true;
+	return false;
+}
+
 static void finder_add_aim(struct aim_finder *x, enum hunt_role role,
 			   const struct hunt_fault_row *row, const char *target,
 			   const struct workload_plan *w)
@@ -292,7 +312,8 @@ static void finder_add_aim(struct aim_finder *x, enum hunt_role role,
 		.what = row->what,
 		.action = xstrdup(row->action),
 		.keys = strbuf_detach(&keys),
-		.flags = row->flags,
+		.flags = row->flags |
+			 (finder_expects_against(x, row) ? AIM_IS_LIKELY : 0U),
 		.role = role,
 		.kind = *kind - 1,
 		.workloads = w ? hunted_workload_bit(x->root, w->name) : 0,
@@ -391,7 +412,7 @@ static void finder_add_own_action(struct aim_finder *x, const struct ynode *item
 		.target = xstrdup("application"),
 		.what = kind,
 		.action = strbuf_detach(&text),
-		.flags = AIM_OPENS | AIM_SILENCES |
+		.flags = AIM_OPENS | AIM_SILENCES | AIM_IS_LIKELY |
 			 (!length && action_type_find(kind)->lasts ? AIM_NEEDS_HEAL : 0U),
 		.role = HUNTED_APPLICATION,
 		.kind = at,

@@ -7,6 +7,8 @@
 #include "expect/headline.h"
 #include "hunt/hunted_scenario.h"
 
+#include <inttypes.h>
+
 static struct hunt_failure hunt_failure_of(const struct findings *f,
 					   const struct expect_plan *x)
 {
@@ -124,36 +126,54 @@ static int hunt_unrecovered_phase(const struct findings *f, const struct hunt_sc
 	return -1;
 }
 
-static const struct damaged_records *hunt_first_damage(const struct findings *f,
-						       const struct expect_plan *x)
+static bool damage_is_expected(const struct plan *p, const struct damaged_records *d,
+			       const struct expect_plan *x)
 {
 	const char *workload = params_text(&x->params, "workload", NULL);
-	const struct plan *p = &f->run->header.plan;
-	const struct damaged_records *first = NULL;
 
-	for (size_t i = 0; i < f->damaged.len; i++) {
-		const struct damaged_records *d = &f->damaged.at[i];
-
-		if (d->kind == expect_counts(x) && d->workload < p->n_workloads &&
-		    (!workload ||
-		     strcmp(p->workloads[d->workload].name, workload) == 0) &&
-		    (!first || d->when.from_ns < first->when.from_ns))
-			first = d;
-	}
-	return first;
+	return d->kind == expect_counts(x) && d->workload < p->n_workloads &&
+	       (!workload || strcmp(p->workloads[d->workload].name, workload) == 0);
 }
 
 /* A record may be sent a moment before the fault that damages it. NEVER: unknown. */
+static int64_t damage_begin_ns(const struct findings *f, const struct damaged_records *d)
+{
+	return span_ns(d->when) < f->end_ns - f->begin_ns
+		       ? ns_min(d->when.from_ns + NS_PER_S, d->when.to_ns)
+		       : NEVER;
+}
+
+/* One of the episode that has the most; of equal ones, the earliest. */
+static const struct damaged_records *hunt_worst_damage(const struct findings *f,
+						       const struct hunt_schedule *s,
+						       const struct expect_plan *x)
+{
+	/* The first place is for an unknown time. */
+	const struct damaged_records *of[EPISODES_MAX + 1] = {0};
+	uint64_t counts[EPISODES_MAX + 1] = {0};
+	size_t worst = 1;
+
+	for (const struct damaged_records *d = f->damaged.at;
+	     d < f->damaged.at + f->damaged.len; d++)
+		if (damage_is_expected(&f->run->header.plan, d, x)) {
+			int at = episode_at(f, s, damage_begin_ns(f, d)) + 1;
+
+			counts[at] += d->count;
+			of[at] = of[at] ? of[at] : d;
+		}
+	for (size_t i = 2; i <= s->len; i++)
+		worst = counts[i] > counts[worst] ? i : worst;
+	return of[worst] ? of[worst] : of[0];
+}
+
 static int64_t hunt_damage_ns(const struct findings *f, const struct hunt_schedule *s,
 			      const struct expect_plan *x)
 {
-	const struct damaged_records *d = hunt_first_damage(f, x);
+	const struct damaged_records *d = hunt_worst_damage(f, s, x);
 	int phase = x->phase >= 0 ? x->phase : hunt_unrecovered_phase(f, s);
 
 	if (d)
-		return span_ns(d->when) < f->end_ns - f->begin_ns
-			       ? ns_min(d->when.from_ns + NS_PER_S, d->when.to_ns)
-			       : NEVER;
+		return damage_begin_ns(f, d);
 	for (size_t i = 0; x->phase < 0 && i < f->n_exits; i++)
 		if (f->exits[i].at_ns >= f->begin_ns)
 			return f->exits[i].at_ns;
@@ -182,10 +202,11 @@ static uint64_t hunt_involved_with(const struct ynode *root, const struct plan *
 
 /* NULL: the expectation names none. */
 static const struct workload_plan *hunt_damaged_workload(const struct findings *f,
+							 const struct hunt_schedule *s,
 							 const struct expect_plan *x)
 {
 	const struct plan *p = &f->run->header.plan;
-	const struct damaged_records *d = hunt_first_damage(f, x);
+	const struct damaged_records *d = hunt_worst_damage(f, s, x);
 
 	return d ? &p->workloads[d->workload]
 		 : plan_workload(p, params_text(&x->params, "workload", ""));
@@ -248,7 +269,7 @@ struct hunt_outcome hunt_outcome_of(const struct ynode *root,
 		o.failure = hunt_failure_of(f, j->expect);
 		o.episode = episode_at(f, s, hunt_damage_ns(f, s, j->expect));
 		o.involved = hunt_involved_with(root, p,
-						hunt_damaged_workload(f, j->expect));
+						hunt_damaged_workload(f, s, j->expect));
 	} else if (unrecovered >= 0 && !*s->failure.name &&
 		   until_is_assumed(&p->phases[unrecovered].until)) {
 		o.result = hunt_blames_cluster(f, unrecovered) ? HUNT_FAILED
@@ -293,6 +314,13 @@ struct message hunt_failure_sentence(const struct hunt_space *space,
 
 void hunt_list_warnings(const struct findings *f, size_t run, struct text_list *out)
 {
+	uint64_t lost = subject_of_producers(f, NULL).tally.lost;
+
+	if (lost)
+		*GROW(out->items, out->len) = xasprintf(
+			"run %zu: %" PRIu64
+			" acknowledged record%s lost, which the scenario does not forbid; add `lost: 0` to hunt for that",
+			run, lost, lost == 1 ? " was" : "s were");
 	for (struct subject s = {0}; subject_next_client(f, &s);)
 		for (size_t i = 0; i < s.client->n_problems; i++) {
 			const struct client_problem *p = &s.client->problems[i];

@@ -28,7 +28,7 @@ struct message hunt_failure_sentence(const struct hunt_space *space,
 				     const struct findings *f, const struct verdicts *v,
 				     const struct hunt_failure *failure);
 
-/* Adds a line for each damage that fails nothing, such as duplicates with at-least-once delivery. */
+/* Adds a line for each damage that fails nothing, such as a loss that no expectation forbids. */
 void hunt_list_warnings(const struct findings *f, size_t run, struct text_list *out);
 /* Adds why episodes were left out, unless the list has that reason. */
 void hunt_list_obstacles(const struct findings *f, struct text_list *out);

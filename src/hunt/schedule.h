@@ -38,6 +38,8 @@ enum aim_flag {
 	AIM_NEEDS_HEAL = 1 << 8,
 	/* Its role exists only while there is a quorum. */
 	AIM_NEEDS_QUORUM = 1 << 9,
+	/* It is known to cause damage that the scenario forbids. */
+	AIM_IS_LIKELY = 1 << 10,
 };
 
 /* An action on a role, such as the kill of a leader. */
@@ -104,6 +106,8 @@ struct hunt_schedule {
 	uint64_t dropped;
 	/* The only one that is looked for; none: any. */
 	struct hunt_failure failure;
+	/* Its run does not take over the cluster of an earlier one. */
+	bool needs_fresh_cluster;
 };
 
 /* From its first fault to the end of its last one. */
@@ -128,7 +132,7 @@ struct hunt_outcome {
 	/* the number of its run */
 	size_t run;
 	struct hunt_failure failure;
-	/* in which the damage began; -1: unknown */
+	/* in which most of the damage began; -1: unknown */
 	int episode;
 	/* the workloads that the damage is about, as bits */
 	uint64_t involved;

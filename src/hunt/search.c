@@ -3,9 +3,12 @@
 #include "base/mem.h"
 #include "base/rng.h"
 
-/* Records are verified at the end of a run, so the first runs are short. */
-#define BATCH_STEP_NS (60 * NS_PER_S)
+/* Records are verified at the end of a run. To stop soon after the first damage, a run gets this part of the time so far. */
+enum { BATCH_ONE_IN = 4 };
 #define BATCH_MOST_NS (240 * NS_PER_S)
+
+/* Episodes up to this length are each tried once before the others. */
+#define SHORT_EPISODE_NS (30 * NS_PER_S)
 
 /* A fault that takes over from another one begins this long before that one ends. */
 #define HANDOVER_NS (1500 * NS_PER_MS)
@@ -29,6 +32,8 @@ struct episode_source {
 	unsigned pairs[AIMS_MAX][AIMS_MAX], follows[AIMS_MAX];
 	/* An aim is neither until an episode has shown it. */
 	bool is_possible[AIMS_MAX], is_impossible[AIMS_MAX];
+	/* The kinds of short faults that this shard has still to try. */
+	bool is_due[AIMS_MAX];
 };
 
 static bool source_rules_out(const struct episode_source *s, size_t aim)
@@ -98,29 +103,108 @@ static int64_t fault_handover_ns(const struct hunt_fault *f)
 	return ns_max(f->for_ns - HANDOVER_NS, 0);
 }
 
-static struct hunt_episode source_open_episode(struct episode_source *s,
-					       struct time_spent *spent)
+/* With the fault that must come before it. */
+static struct hunt_episode episode_of_aim(const struct hunt_space *space, size_t aim,
+					  size_t length)
 {
-	size_t aim = source_choose_aim(s, spent);
-	const struct hunt_aim *a = &s->space->aims[aim];
-	size_t length = aim_choose_length(a, spent->length_ns[aim]);
+	const struct hunt_aim *a = &space->aims[aim];
 	struct hunt_fault fault = {aim, 0, a->lengths_ns[length]};
 	struct hunt_episode e = {0};
-	int64_t ns;
 
 	if (a->after >= 0) {
 		e.faults[e.len++] = (struct hunt_fault){
-			(size_t)a->after, 0, s->space->aims[a->after].lengths_ns[0]};
+			(size_t)a->after, 0, space->aims[a->after].lengths_ns[0]};
 		fault.wait_ns = fault_handover_ns(e.faults);
 	}
 	e.faults[e.len++] = fault;
-	ns = episode_cost_ns(s->space, &e);
+	return e;
+}
+
+static struct hunt_episode source_spend(const struct episode_source *s,
+					struct time_spent *spent, size_t aim,
+					size_t length)
+{
+	const struct hunt_aim *a = &s->space->aims[aim];
+	struct hunt_episode e = episode_of_aim(s->space, aim, length);
+	int64_t ns = episode_cost_ns(s->space, &e);
+
 	spent->role_ns[a->role] += ns;
 	spent->kind_ns[a->kind] += ns;
 	spent->aim_ns[aim] += ns;
 	spent->length_ns[aim][length] += ns;
 	return e;
 }
+
+static struct hunt_episode source_open_episode(struct episode_source *s,
+					       struct time_spent *spent)
+{
+	size_t aim = source_choose_aim(s, spent);
+
+	return source_spend(
+		s, spent, aim,
+		aim_choose_length(&s->space->aims[aim], spent->length_ns[aim]));
+}
+
+/* ---- each short fault once ---- */
+
+/* Its first length that makes a short episode; `n_lengths`: none does. */
+static size_t aim_short_length(const struct hunt_space *space, size_t aim)
+{
+	size_t i = 0;
+
+	for (; i < space->aims[aim].n_lengths; i++) {
+		struct hunt_episode e = episode_of_aim(space, aim, i);
+
+		if (episode_length_ns(&e) <= SHORT_EPISODE_NS)
+			break;
+	}
+	return i;
+}
+
+/* Shards may have different seeds, so the kinds are divided without one. Those of the others count as tried. */
+static void source_divide_kinds(struct episode_source *s, struct shard shard)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < s->space->len; i++) {
+		size_t length = aim_short_length(s->space, i);
+
+		if (s->space->aims[i].kind != i || length == s->space->aims[i].n_lengths)
+			continue;
+		s->is_due[i] = shard_has(shard, n++);
+		if (!s->is_due[i])
+			(void)source_spend(s, &s->alone, i, length);
+	}
+}
+
+/* The likely ones first, and among them the cheap ones. The number of aims: none is due. */
+static size_t source_choose_due(struct episode_source *s)
+{
+	int64_t least_ns = INT64_MAX;
+	size_t best = s->space->len;
+
+	for (size_t i = 0; i < s->space->len; i++) {
+		const struct hunt_aim *a = &s->space->aims[i];
+		size_t length = aim_short_length(s->space, i);
+		struct hunt_episode e;
+		int64_t ns;
+
+		if (!s->is_due[a->kind] || length == a->n_lengths ||
+		    source_rules_out(s, i))
+			continue;
+		e = episode_of_aim(s->space, i, length);
+		ns = episode_cost_ns(s->space, &e) +
+		     (a->flags & AIM_IS_LIKELY ? 0 : NS_PER_HOUR) +
+		     (int64_t)rng_below(&s->rng, CHANCE_NS);
+		if (ns < least_ns) {
+			least_ns = ns;
+			best = i;
+		}
+	}
+	return best;
+}
+
+/* ---- overlaps ---- */
 
 /* Does some node have the role after the faults of `e`, wherever the roles were? Without a quorum, there is no
  * controller, and a killed leader gets no successor. */
@@ -193,14 +277,19 @@ static bool source_wants_overlap(const struct episode_source *s)
 static struct hunt_episode source_next(struct episode_source *s)
 {
 	bool overlaps = source_wants_overlap(s);
-	struct hunt_episode e = source_open_episode(s, overlaps ? &s->overlapped
-								: &s->alone);
+	size_t due = overlaps ? s->space->len : source_choose_due(s);
+	struct hunt_episode e;
 
+	s->made++;
+	if (due < s->space->len) {
+		s->is_due[s->space->aims[due].kind] = false;
+		return source_spend(s, &s->alone, due, aim_short_length(s->space, due));
+	}
+	e = source_open_episode(s, overlaps ? &s->overlapped : &s->alone);
 	if (overlaps)
 		source_add_overlap(s, &e);
 	if (overlaps && rng_below(&s->rng, 3) == 0)
 		source_add_overlap(s, &e);
-	s->made++;
 	return e;
 }
 
@@ -235,19 +324,23 @@ static void hunt_coverage_add(struct hunt_coverage *c, const struct hunt_episode
 }
 
 void hunt_search(struct hunt_search *out, const struct hunt_space *space,
-		 const struct hunt_ops *ops, uint64_t seed, int64_t until_ns)
+		 const struct hunt_ops *ops, uint64_t seed, struct shard shard,
+		 int64_t until_ns)
 {
 	struct episode_source *source = xcalloc(1, sizeof(*source));
 	const struct hunt_outcome *o = &out->outcome;
-	int64_t batch_ns = 0;
 
 	*out = (struct hunt_search){0};
 	source->space = space;
-	rng_init(&source->rng, seed, "hunt");
+	rng_init(&source->rng, seed + shard.number, "hunt");
+	source_divide_kinds(source, shard);
 	while (source_has_aim(source) && o->result != HUNT_FAILED &&
 	       o->result != HUNT_STOPPED) {
-		batch_ns = ns_min(batch_ns + BATCH_STEP_NS, BATCH_MOST_NS);
-		source_fill(source, &out->schedule, batch_ns,
+		int64_t batch_ns = ns_max(ops->now(ops->arg) / BATCH_ONE_IN,
+					  ops->frame_ns);
+
+		source_fill(source, &out->schedule,
+			    ns_min(ns_max(batch_ns, NS_PER_S), BATCH_MOST_NS),
 			    until_ns - ops->now(ops->arg) - ops->frame_ns);
 		if (!out->schedule.len)
 			break;

@@ -1,5 +1,5 @@
 /*
- * search.h - tries schedules until one fails, and prefers what has had the least time so far.
+ * search.h - tries schedules until one fails: first each short fault, then what has had the least time so far.
  *
  * Owner: the caller; plain data. Threads: one. Fails: never.
  */
@@ -7,6 +7,7 @@
 #define HUNT_SEARCH_H
 
 #include "hunt/schedule.h"
+#include "model/plan/shard.h"
 
 /* Only episodes that were injected whole, in runs that were decided. */
 struct hunt_coverage {
@@ -28,6 +29,7 @@ struct hunt_search {
 
 /* No run begins that would probably end after `until_ns`. */
 void hunt_search(struct hunt_search *out, const struct hunt_space *space,
-		 const struct hunt_ops *ops, uint64_t seed, int64_t until_ns);
+		 const struct hunt_ops *ops, uint64_t seed, struct shard shard,
+		 int64_t until_ns);
 
 #endif

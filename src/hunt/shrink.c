@@ -1,8 +1,11 @@
 #include "hunt/shrink.h"
 
 #include "base/mem.h"
+#include "base/statistics.h"
 
 #define SHORTEST_NS (2 * NS_PER_S)
+/* A candidate that fails as often as the last one is recognised with this chance. */
+#define SHRINK_RECOGNISED 0.75
 
 /* A failure may need a leader or coordinator on another node than it has in one run. */
 enum { TRIES_OF_SUSPECT = 3, OTHER_ROLES_MAX = 3 };
@@ -64,7 +67,8 @@ static bool shrinker_try(struct shrinker *k, const struct hunt_schedule *s, size
 		*GROW(k->larger, k->n_larger) = k->best;
 		k->best = (struct hunt_example){
 			.schedule = *s, .outcome = o, .last_run = o.run};
-		k->tries = i ? 2 : k->tries;
+		k->tries = i ? runs_to_see(1 / (double)(i + 1), SHRINK_RECOGNISED)
+			     : k->tries;
 		return true;
 	}
 	return false;
@@ -239,13 +243,19 @@ static void shrink_workloads(struct shrinker *k)
 
 /* ---- how often it fails ---- */
 
-static void shrinker_repeat(struct shrinker *k, struct hunt_example *x)
+/* Ends when it can no longer fail `least` times. */
+static void shrinker_repeat(struct shrinker *k, struct hunt_example *x, size_t least)
 {
-	while (x->repeats < SHRINK_REPEATS &&
-	       shrinker_has_time(k, shrinker_run_ns(k, &x->schedule))) {
-		struct hunt_outcome o = shrinker_run(k, &x->schedule,
-						     "repeating the result");
+	struct hunt_schedule s = x->schedule;
 
+	while (x->repeats < SHRINK_REPEATS &&
+	       x->failures + SHRINK_REPEATS - x->repeats >= least &&
+	       shrinker_has_time(k, shrinker_run_ns(k, &s))) {
+		struct hunt_outcome o;
+
+		s.needs_fresh_cluster = x->repeats >=
+					SHRINK_REPEATS - SHRINK_FRESH_REPEATS;
+		o = shrinker_run(k, &s, "repeating the result");
 		x->repeats += !k->is_stopped;
 		x->last_run = o.run ? o.run : x->last_run;
 		x->undecided += o.result == HUNT_UNDECIDED;
@@ -274,28 +284,34 @@ static bool shrinker_try_aim(struct shrinker *k, size_t aim)
 		return false;
 	x.outcome = shrinker_run(k, &x.schedule, "aiming at another role");
 	if (x.outcome.result == HUNT_FAILED)
-		shrinker_repeat(k, &x);
-	if (x.failures >= SHRINK_RELIABLE)
+		shrinker_repeat(k, &x, k->best.failures + 1);
+	if (x.failures > k->best.failures)
 		k->best = x;
 	return true;
 }
 
-/* A single fault may fail only when its node has a second role by chance. The roles of the cluster stand last. */
+/* A single fault may fail only when its node has a second role by chance. That is likely to be one of the damaged workload, and
+ * else one of the cluster, which stand last. */
 static void shrinker_try_other_roles(struct shrinker *k)
 {
 	const struct hunt_aim *old =
 		&k->space->aims[k->best.schedule.episodes->faults->aim];
-	size_t left = OTHER_ROLES_MAX;
+	uint64_t involved = k->best.outcome.involved;
+	size_t left = OTHER_ROLES_MAX, n = k->space->len;
 
-	for (size_t aim = k->space->len;
-	     aim-- && left && k->best.failures < SHRINK_RELIABLE;)
-		if (aim_may_replace(&k->space->aims[aim], old, k->best.schedule.dropped))
+	for (size_t i = 0; i < 2 * n && left && k->best.failures < k->best.repeats; i++) {
+		size_t aim = i < n ? i : 2 * n - 1 - i;
+		const struct hunt_aim *a = &k->space->aims[aim];
+
+		if (((a->workloads & involved) != 0) == (i < n) &&
+		    aim_may_replace(a, old, k->best.schedule.dropped))
 			left -= shrinker_try_aim(k, aim);
+	}
 }
 
 static void shrinker_settle(struct shrinker *k)
 {
-	shrinker_repeat(k, &k->best);
+	shrinker_repeat(k, &k->best, 0);
 	if (schedule_count_faults(&k->best.schedule) == 1)
 		shrinker_try_other_roles(k);
 	while (k->best.failures < SHRINK_RELIABLE && k->n_larger) {
@@ -304,7 +320,7 @@ static void shrinker_settle(struct shrinker *k)
 		if (!shrinker_has_time(k,
 				       SHRINK_REPEATS * shrinker_run_ns(k, &x->schedule)))
 			return;
-		shrinker_repeat(k, x);
+		shrinker_repeat(k, x, SHRINK_RELIABLE);
 		if (x->failures >= SHRINK_RELIABLE)
 			k->best = *x;
 	}

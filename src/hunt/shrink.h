@@ -8,7 +8,8 @@
 
 #include "hunt/schedule.h"
 
-enum { SHRINK_REPEATS = 5, SHRINK_RELIABLE = 3 };
+/* The last repeats get a new cluster each, as `kchaos run` will. */
+enum { SHRINK_REPEATS = 5, SHRINK_FRESH_REPEATS = 2, SHRINK_RELIABLE = 3 };
 
 struct hunt_example {
 	struct hunt_schedule schedule;

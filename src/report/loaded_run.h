@@ -38,6 +38,8 @@ void loaded_runs_close(struct loaded_run *runs, size_t n);
 /* The name of the run: the last part of its directory. Borrowed. */
 const char *loaded_run_name(const struct loaded_run *t);
 
+struct run_series;
+
 /* The input of a report, and its format. */
 struct report_request {
 	const struct loaded_run *runs; /* side by side, in the order they were named */
@@ -51,9 +53,8 @@ struct report_request {
 	bool names_files;
 	/* the output file; other files of the report are written beside it; NULL: standard output */
 	const char *file;
-	/* Of the write-up: adds its blocks instead of those of each run; or NULL. */
-	void (*write_body)(const struct report_request *t, struct tree *out);
-	const void *body_arg;
+	/* The write-up is about this series instead of each of its runs; or NULL. */
+	const struct run_series *series;
 };
 
 /* Appends the report. -1: an error, such as a missing program (kind ERR_ENVIRONMENT). Unless documented otherwise, the same runs give the same bytes. */

@@ -213,7 +213,6 @@ static void proof_add_owners(const struct override_proof *p, const struct overri
 		proof_add_name(out, "nodes");
 }
 
-/* Whether a program obeys its variable cannot be seen, so that is only `passed`. */
 static void proof_tell_set(const struct override_proof *p, size_t origin,
 			   struct strbuf *proven, struct strbuf *passed)
 {
@@ -226,7 +225,7 @@ static void proof_tell_set(const struct override_proof *p, size_t origin,
 		if ((size_t)o->origin != origin)
 			continue;
 		proof_add_owners(p, o, &owners);
-		if (override_is_variable(o) || o->place == OVERRIDE_SERVICE)
+		if (override_is_only_passed(o))
 			proof_add_name(passed, given);
 	}
 	if (p->overridden[origin].len)

@@ -84,6 +84,10 @@ struct run_opts {
 	int repeats;          /* number of attempts before this one */
 	/* Set if a signal came, also if it was too late to end the run early; may be NULL. */
 	bool *out_signalled;
+	/* The run whose cluster this one takes over; NULL: it starts one. */
+	const char *earlier_dir;
+	/* Set if the cluster was left to the next run; NULL: it is removed. */
+	bool *out_left_cluster;
 };
 
 /*

@@ -117,6 +117,8 @@ struct running_scenario {
 	atomic_int next_action;  /* for actions within actions */
 	bool is_cluster_created; /* see running_cluster_starting() */
 	bool was_started;        /* the cluster was started and has to be removed */
+	/* The cluster had no topic, and no data of the user. Only known if it may be left to the next run. */
+	bool began_empty;
 	bool was_adopted; /* the cluster is adopted: its original state is in the journal */
 	bool is_overloaded; /* overload.c: the run ends before the first fault */
 	bool has_timed_out; /* phases.c: an `until` that later phases assume */
@@ -399,5 +401,13 @@ int running_check_actions(struct running_scenario *r, struct err *e);
 /* teardown.c: everything after the last phase, or after an error (`failed`: e is set). */
 int running_teardown(struct running_scenario *r, bool failed, bool *out_recorded,
 		     struct err *e);
+
+/* ---- reuse.c ---- */
+
+void running_inherit_environment(struct running_scenario *r);
+/* When the nodes are ready, before any topic is made. */
+void running_note_emptiness(struct running_scenario *r);
+/* True: all faults are reverted, the nodes are ready, and no broker knows a topic. */
+bool running_reset_cluster(struct running_scenario *r);
 
 #endif

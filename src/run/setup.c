@@ -193,6 +193,7 @@ static int setup_cluster(struct running_scenario *r, struct err *e)
 	running_stage(r, "%zu node%s ready after %.1f s", up, up == 1 ? "" : "s",
 		      ns_to_s(clock_now(&r->clock) - before));
 	running_milestone(r, "ready");
+	running_note_emptiness(r);
 	return 0;
 }
 
@@ -362,6 +363,7 @@ static int setup_all(struct running_scenario *r, struct err *e)
 	running_describe_machine(r);
 	cluster_describe(r->cluster, &r->header.environment);
 	load_describe(r->plan, &r->header.environment, &r->header.client_defaults);
+	running_inherit_environment(r);
 	if (open_record(r, e) < 0 || open_journal(r, e) < 0 ||
 	    running_write_header(r, e) < 0 || running_open_capture(r, e) < 0)
 		return -1;

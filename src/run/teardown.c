@@ -301,13 +301,19 @@ static void teardown_leave_network(struct running_scenario *r)
 }
 
 /* Removes the cluster, or keeps it without faults. */
-static int teardown_own_cluster(struct running_scenario *r, struct err *why)
+static int teardown_own_cluster(struct running_scenario *r, bool has_failed,
+				struct err *why)
 {
 	struct err e = {0};
 	int reverted;
 
 	if (!r->was_started)
 		return 0;
+	if (!has_failed && running_reset_cluster(r)) {
+		teardown_leave_network(r);
+		*r->opts->out_left_cluster = true;
+		return 0;
+	}
 	if (r->opts->keep) {
 		int rc = undo_everything(r, why);
 
@@ -364,10 +370,10 @@ static int close_record(struct running_scenario *r, struct err *e)
 }
 
 /* Removes the cluster, or restores the original state of an adopted one. */
-static int teardown_cluster(struct running_scenario *r, struct err *e)
+static int teardown_cluster(struct running_scenario *r, bool has_failed, struct err *e)
 {
 	if (!r->was_adopted)
-		return teardown_own_cluster(r, e);
+		return teardown_own_cluster(r, has_failed, e);
 	if (running_restore_adopted(r, e) == 0)
 		return 0;
 	log_failure(e->code, "run", "%s", e->msg);
@@ -432,7 +438,7 @@ int running_teardown(struct running_scenario *r, bool failed, bool *out_recorded
 	if (*out_recorded && teardown_add_joined(r, rc < 0 ? &more : e) < 0)
 		rc = -1;
 	more = (struct err){0};
-	if (teardown_cluster(r, rc < 0 ? &more : e) < 0)
+	if (teardown_cluster(r, rc < 0, rc < 0 ? &more : e) < 0)
 		rc = -1;
 	if (more.code == CODE_FAULT_STORED) { /* the repair must be the last message */
 		log_failure(e->code, "run", "%s", e->msg);

@@ -32,6 +32,9 @@
 	  "change a Kafka setting, a variable or the image")                                                        \
 	X(VARY, "vary", 0, "NAME=A,B", "run with each of these values, and compare")                                \
 	X(REPEAT, "repeat", 0, "N", "run N times, and show the spread")                                             \
+	X(JOBS, "jobs", 0, "N", "make up to N runs of a series at once")                                            \
+	X(SHARD, "shard", 0, "K/N", "make only the K-th of N parts, for a CI matrix")                               \
+	X(FRESH, "fresh-clusters", 0, NULL, "start a new cluster for each run")                                     \
 	X(TRY_FIXES, "try-fixes", 0, "TIME",                                                                        \
 	  "after a FAIL, try fixes for at most this time")                                                          \
 	X(SHRINK, "shrink", 0, "TIME",                                                                              \
@@ -123,8 +126,9 @@
 	  "the Kafka to test, with commas; others just run")                                                        \
 	X(CONTROLLERS, "controllers", 0, "C",                                                                       \
 	  "controllers: combined with brokers, or dedicated nodes")                                                 \
-	X(REGRESSION, "fail-on-regression", 0, NULL,                                                                \
-	  "exit with 1 if a value is worse by more than its error bar")                                             \
+	X(REGRESSION, "fail-on-regression", 0, NULL, "exit with 1 if a value is worse")                             \
+	X(TOLERANCE, "tolerance", 0, "PERCENT",                                                                     \
+	  "by how much single runs may differ (default 100%)")                                                      \
 	X(TAIL, "tail", 'n', "N", "number of lines (default 100)")                                                  \
 	X(FROM, "from", 0, "TIME", "start: +12.5, or 07:35:48 in UTC")                                              \
 	X(TO, "to", 0, "TIME", "end")                                                                               \
@@ -169,6 +173,7 @@ extern const struct option_row cli_options[OPTION_COUNT];
 char *cli_option_usage(size_t option);
 
 struct plan;
+struct shared_cluster;
 
 struct cli {
 	const struct command *command;
@@ -190,6 +195,10 @@ struct cli {
 	const char *scenario_text;
 	bool ends_at_timeout, verifies_if_interrupted; /* as in struct run_opts */
 	bool is_in_series;                             /* it is one run of several */
+	/* of the series; NULL: the run has a cluster of its own */
+	struct shared_cluster *shared;
+	/* what makes the name of its project unique; NULL: a new one is drawn */
+	const char *project_suffix;
 	/* Gets the plan as a run has left it; NULL: nobody. */
 	void (*after_run)(void *arg, const struct plan *plan);
 	void *after_run_arg;

@@ -15,6 +15,7 @@
 struct hunt {
 	struct hunt_runs runs;
 	int64_t search_ns, shrink_ns;
+	struct shard shard;
 	struct hunt_search search;
 	struct tree told;
 };
@@ -130,7 +131,8 @@ static int hunt_execute(struct hunt *h, struct err *e)
 	code = hunt_rehearse(&h->runs, e);
 	if (code != 0)
 		return code;
-	hunt_search(&h->search, &h->runs.space, &h->runs.ops, h->runs.seed, h->search_ns);
+	hunt_search(&h->search, &h->runs.space, &h->runs.ops, h->runs.seed, h->shard,
+		    h->search_ns);
 	hunt_report_coverage(&h->told, &h->runs.space, &h->search.coverage);
 	hunt_report_list(&h->told, "obstacle", &h->runs.obstacles);
 	hunt_report_list(&h->told, "warning", &h->runs.warnings);
@@ -148,7 +150,8 @@ int command_hunt(const struct cli *cli, struct err *e)
 	int rc;
 
 	if (series_budget_of_option(cli, OPTION_FOR, &h.search_ns, e) < 0 ||
-	    series_budget_of_option(cli, OPTION_SHRINK, &h.shrink_ns, e) < 0)
+	    series_budget_of_option(cli, OPTION_SHRINK, &h.shrink_ns, e) < 0 ||
+	    series_shard_of_option(cli, &h.shard, e) < 0)
 		return -1;
 	rc = hunt_runs_open(&h.runs, cli, e);
 	if (rc == 0) {

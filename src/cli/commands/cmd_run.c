@@ -17,6 +17,7 @@
 #include "cli/process/experiments.h"
 #include "cli/process/retry.h"
 #include "cli/process/run_checks.h"
+#include "cli/process/shared_cluster.h"
 #include "kafka/oauth/renewal.h"
 #include "record/writer.h"
 #include "run/run.h"
@@ -71,7 +72,7 @@ static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attem
 								     : NULL,
 				.out_signalled = &a->was_signalled};
 	struct live live;
-	bool recorded = false;
+	bool recorded = false, has_left = false;
 	int rc;
 
 	if (oauth_renewal_start(&o->plan.client, e) < 0)
@@ -81,7 +82,11 @@ static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attem
 	if (live.mode == LIVE_BLOCK && plan_first_action(&o->plan, action_is_maintenance))
 		live.mode = LIVE_PLAIN;
 	opts.watch = live_watch(&live);
+	if (cli->shared)
+		shared_cluster_enter(cli->shared, o, &opts, &has_left);
 	rc = run_scenario(&o->plan, o->cluster, &opts, &recorded, e);
+	if (cli->shared)
+		shared_cluster_leave(cli->shared, o, dir, has_left);
 	watchdog_forget(a->watchdog);
 	oauth_renewal_stop();
 	live_end(&live);

@@ -73,14 +73,16 @@ static const char *fresh_project_suffix(char suffix[SUFFIX_SIZE])
 }
 
 /* NULL with errors in `d`. */
-static struct compose *load_compose(const struct plan *plan, const char *project,
+static struct compose *load_compose(const struct plan *plan,
+				    const struct cli *cli /* or NULL */,
 				    bool choose_ports, struct diags *d)
 {
 	struct compose_opts opts = compose_opts_of(plan);
 	char suffix[SUFFIX_SIZE];
 
-	opts.project = project;
-	opts.project_suffix = fresh_project_suffix(suffix);
+	opts.project = cli ? cli->value[OPTION_PROJECT] : NULL;
+	opts.project_suffix = cli && cli->project_suffix ? cli->project_suffix
+							 : fresh_project_suffix(suffix);
 	opts.choose_ports = choose_ports;
 	opts.ports_on_other_machine = choose_ports && !plan->hosts.len &&
 				      cluster_ports_on_other_machine();
@@ -164,12 +166,11 @@ static int scenario_load_cluster(const struct cli *cli, struct scenario_source s
 				 bool choose_ports, struct scenario *s,
 				 struct compose **out, struct diags *d, struct err *e)
 {
-	const char *project = cli->value[OPTION_PROJECT];
 	size_t variables;
 
 	if (cli_apply_options(cli, &s->plan, e) < 0)
 		return -1;
-	*out = load_compose(&s->plan, project, choose_ports, d);
+	*out = load_compose(&s->plan, cli, choose_ports, d);
 	if (!*out || !scenario_may_change(cli, src.path))
 		return 0;
 	variables = s->plan.variables.len;
@@ -181,7 +182,7 @@ static int scenario_load_cluster(const struct cli *cli, struct scenario_source s
 		compose_free(*out);
 		*out = diags_count_errors(d)
 			       ? NULL
-			       : load_compose(&s->plan, project, choose_ports, d);
+			       : load_compose(&s->plan, cli, choose_ports, d);
 	}
 	return 0;
 }

@@ -10,46 +10,48 @@ void series_print(const struct run_series *s)
 	struct strbuf out = STRBUF_INIT;
 	struct tree tree = {0};
 
-	run_series_tell(s, LANG_EN, &tree);
+	run_series_tell_runs(s, LANG_EN, &tree);
+	run_series_tell_dots(s, LANG_EN, &tree);
+	run_series_tell_result(s, LANG_EN, &tree);
 	tree_to_terminal(&tree, layout_columns(live_columns()), live_may_colour(stdout),
 			 &out);
 	cli_print(&out);
 	tree_release(&tree);
 }
 
-static void series_write_body(const struct report_request *t, struct tree *out)
+static int series_write_file(const struct cli *cli, const struct run_series *s,
+			     const char *file, const struct format *format, struct err *e)
 {
-	(void)tree_add(out, BLOCK_PART, "series");
-	tree_open(out);
-	tree_add_heading(out, 1, plan_title_in(&t->runs->run.header.plan, t->lang), NULL);
-	(void)tree_add(out, BLOCK_PARAGRAPH, "%s",
-		       phrase_template(MSG_SERIES_METHOD, t->lang));
-	run_series_tell(t->body_arg, t->lang, out);
-	tree_close(out);
+	struct report_request t = {
+		.runs = s->runs, .len = s->len, .file = file, .series = s};
+
+	if (format_lang(cli->value[OPTION_LANG], &t.lang, e) < 0 ||
+	    format_write_report(format, &t, e) < 0)
+		return -1;
+	if (!cli->count[OPTION_QUIET])
+		(void)fprintf(stderr, "wrote %s\n", file);
+	return 0;
 }
 
 int series_write_files(const struct cli *cli, const struct run_series *s, const char *dir,
 		       struct err *e)
 {
-	struct report_request t = {.runs = s->runs,
-				   .len = s->len,
-				   .write_body = series_write_body,
-				   .body_arg = s};
-	char *junit = path_join(dir, "junit.xml"), *writeup = path_join(dir, "report.md");
-	const char *files[] = {junit, writeup,
-			       run_document_is_wanted(cli) ? cli->value[OPTION_OUT]
-							   : NULL};
-	int rc = format_lang(cli->value[OPTION_LANG], &t.lang, e);
+	static const struct {
+		const char *name, *format;
+	} files[] = {
+		{"junit.xml", "junit"}, {"report.md", "md"}, {"report.html", "print"}};
+	const char *wanted = cli->value[OPTION_OUT];
+	int rc = 0;
 
-	for (size_t i = 0; rc == 0 && i < ARRAY_LEN(files) && files[i]; i++) {
-		t.file = files[i];
-		rc = format_write_report(format_of_file(t.file), &t, e);
-		if (rc == 0 && !cli->count[OPTION_QUIET])
-			(void)fprintf(stderr, "wrote %s\n", t.file);
+	for (size_t i = 0; rc == 0 && i < ARRAY_LEN(files); i++) {
+		char *path = path_join(dir, files[i].name);
+
+		rc = series_write_file(cli, s, path, format_find(files[i].format, e), e);
+		free(path);
 	}
-	free(junit);
-	free(writeup);
-	return rc;
+	return rc == 0 && run_document_is_wanted(cli)
+		       ? series_write_file(cli, s, wanted, format_of_file(wanted), e)
+		       : rc;
 }
 
 int series_save_and_print(const struct tree *tree, const char *dir, const char *name,

@@ -11,7 +11,7 @@
 
 void series_print(const struct run_series *s);
 
-/* junit.xml and report.md in `dir`, and the write-up that -o asks for. */
+/* junit.xml, report.md and report.html in `dir`, and the write-up that -o asks for. */
 int series_write_files(const struct cli *cli, const struct run_series *s, const char *dir,
 		       struct err *e);
 

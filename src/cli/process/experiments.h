@@ -30,6 +30,8 @@ int experiment_check_options(const struct cli *cli, enum option own, struct err 
 
 /* What --vary and --repeat, and what --try-fixes refuse before the scenario is read. */
 int experiment_check_series(const struct cli *cli, struct err *e);
+/* What only a series takes. */
+int experiment_check_single(const struct cli *cli, struct err *e);
 int experiment_check_fixes(const struct cli *cli, struct err *e);
 /* What --try-fixes refuses afterwards. */
 int experiment_check_fixes_cluster(bool starts_cluster, struct err *e);

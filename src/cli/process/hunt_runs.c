@@ -84,7 +84,7 @@ static struct hunt_outcome hunt_judge_run(struct hunt_runs *h,
 	o.run = h->runner.done;
 	hunt_note_expectations(h, &run.v, s->len > 0 && o.result == HUNT_HELD);
 	hunt_note_obstacles(h, &run.f);
-	if (o.result == HUNT_HELD)
+	if (o.result == HUNT_HELD || (o.result == HUNT_UNDECIDED && !*s->failure.name))
 		hunt_list_warnings(&run.f, o.run, &h->warnings);
 	if (o.result == HUNT_HELD && s->len) {
 		summary_list_boundary(&run.v.summary, &h->boundaries);
@@ -125,7 +125,10 @@ static struct hunt_outcome hunt_run(void *arg, const struct hunt_schedule *s,
 			faults == 1 ? "" : "s",
 			(long long)(clock_now(&h->runner.clock) / (60 * NS_PER_S)));
 		if (exit_code_is_verdict(series_run(
-			    &h->runner, &h->cli, (struct series_turn){.dir = dir}, &e)))
+			    &h->runner, &h->cli,
+			    (struct series_turn){.dir = dir,
+						 .needs_fresh = s->needs_fresh_cluster},
+			    &e)))
 			o = hunt_judge_run(h, s);
 		series_remove_junit(dir);
 	}

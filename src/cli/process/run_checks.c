@@ -41,7 +41,7 @@ static int run_check_experiment(const struct cli *cli, struct err *e)
 	if (cli->count[OPTION_VARY] || cli->count[OPTION_REPEAT] ||
 	    experiment_asks_role(cli))
 		return experiment_check_series(cli, e);
-	return 0;
+	return experiment_check_single(cli, e);
 }
 
 int run_check_options(const struct cli *cli, struct err *e)

@@ -2,11 +2,14 @@
 
 #include "base/file.h"
 #include "base/layout.h"
+#include "base/mem.h"
 #include "base/os.h"
 #include "base/str.h"
 #include "cli/open/open.h"
 #include "cli/open/outside_check.h"
+#include "compose/compose.h"
 #include "expect/verdict.h"
+#include "run/reuse.h"
 #include "run/signals.h"
 
 #include <fcntl.h>
@@ -46,8 +49,23 @@ int series_budget_of_option(const struct cli *cli, enum option option, int64_t *
 		cli_options[option].name, cli->value[option]);
 }
 
+int series_shard_of_option(const struct cli *cli, struct shard *out, struct err *e)
+{
+	if (!cli->value[OPTION_SHARD] || shard_parse(cli->value[OPTION_SHARD], out))
+		return 0;
+	return err_set(
+		e, CODE_OPTION_VALUE,
+		"option '--shard' takes the number of a part and that of all parts, such as 2/4, not '%.100s'",
+		cli->value[OPTION_SHARD]);
+}
+
 void series_begin(struct series_runner *r, const struct cli *cli)
 {
+	r->jobs = r->jobs ? r->jobs : 1;
+	r->slots = xcalloc(r->jobs, sizeof(*r->slots));
+	for (size_t i = 0; i < r->jobs; i++)
+		shared_cluster_begin(&r->slots[i].cluster);
+	r->wants_fresh = cli->count[OPTION_FRESH] > 0;
 	r->is_quiet = cli->count[OPTION_QUIET] > 0;
 	clock_start(&r->clock);
 	series_fill_ending_signals(&r->signals);
@@ -70,6 +88,10 @@ bool series_was_interrupted(struct series_runner *r)
 
 void series_end(struct series_runner *r)
 {
+	for (size_t i = 0; i < r->jobs; i++)
+		shared_cluster_end(&r->slots[i].cluster);
+	free(r->slots);
+	r->slots = NULL;
 	/* An echo of the signal would end the process before it has reported. */
 	if (series_was_interrupted(r))
 		clock_sleep_until(&r->clock, clock_now(&r->clock) + SIGNAL_ECHO_NS);
@@ -83,6 +105,7 @@ struct cli series_single_cli(const struct cli *cli, const struct text_list *sets
 
 	run.count[OPTION_VARY] = run.count[OPTION_REPEAT] = run.count[OPTION_TRY_FIXES] =
 		0;
+	run.count[OPTION_JOBS] = run.count[OPTION_SHARD] = 0;
 	run.is_in_series = true;
 	run.after_run = NULL;
 	run.sets = (struct text_list){0};
@@ -115,7 +138,8 @@ static void series_discard_output(int fd)
 }
 
 static NORETURN void series_run_in_child(const struct series_runner *r,
-					 const struct cli *cli, struct series_turn turn)
+					 struct series_slot *slot, const struct cli *cli,
+					 struct series_turn turn, int to)
 {
 	struct cli run = series_single_cli(cli, turn.sets);
 	const char *seed = COUNT_TEXT(turn.seed ? *turn.seed & INT64_MAX : 0);
@@ -132,8 +156,15 @@ static NORETURN void series_run_in_child(const struct series_runner *r,
 	run.value[OPTION_SEED] = seed;
 	/* On a terminal the run has its live display. */
 	run.count[OPTION_QUIET] = r->is_quiet ||
-				  (!turn.is_shown && !isatty(STDERR_FILENO));
+				  (!turn.is_shown &&
+				   (r->jobs > 1 || !isatty(STDERR_FILENO)));
+	run.shared = &slot->cluster;
+	run.project_suffix = slot->cluster.suffix;
+	if (slot > r->slots && run.value[OPTION_PROJECT])
+		run.value[OPTION_PROJECT] = xasprintf("%s-%td", run.value[OPTION_PROJECT],
+						      slot - r->slots + 1);
 	code = command_run(&run, &e);
+	(void)file_write_all(to, (const char *)&slot->cluster, sizeof(slot->cluster));
 	if (code < 0)
 		cli_print_error(&e);
 	(void)fflush(NULL);
@@ -180,18 +211,34 @@ static NORETURN void series_preview_in_child(const struct cli *cli,
 	if (rc == 0 && cli_apply_seed(cli, &o.plan.seed, &a.error) == 0)
 		series_describe_plan(cli, &o.plan, &a.preview);
 	a.preview.starts_cluster = o.compose != NULL;
+	if (rc == 0 && o.compose) {
+		a.preview.nodes = compose_topology(o.compose)->len +
+				  compose_topology(o.compose)->n_aux_services;
+		a.preview.has_programs = o.plan.n_programs > 0;
+		a.preview.reuse_key = reuse_key(&o.plan, compose_topology(o.compose));
+	}
 	(void)fflush(NULL);
 	_exit(!file_write_all(to, (const char *)&a, sizeof(a)));
 }
 
 /* ---- in the parent ---- */
 
+static bool series_read_answer(int fd, void *out, size_t len)
+{
+	size_t got = 0;
+
+	for (ssize_t n; got < len && (n = read(fd, (char *)out + got, len - got)) > 0;)
+		got += (size_t)n;
+	(void)close(fd);
+	return got == len;
+}
+
 /* In a process of its own, because the check of the clients starts threads. */
 int series_preview(const struct cli *cli, const struct text_list *sets,
 		   enum preview_mode mode, struct series_preview *out, struct err *e)
 {
 	struct series_answer a = {0};
-	size_t got = 0;
+	bool has_answered;
 	int ends[2];
 	pid_t child;
 
@@ -202,13 +249,10 @@ int series_preview(const struct cli *cli, const struct text_list *sets,
 	if (child == 0)
 		series_preview_in_child(cli, sets, mode, ends[1]);
 	(void)close(ends[1]);
-	for (ssize_t n; got < sizeof(a) &&
-			(n = read(ends[0], (char *)&a + got, sizeof(a) - got)) > 0;)
-		got += (size_t)n;
-	(void)close(ends[0]);
+	has_answered = series_read_answer(ends[0], &a, sizeof(a));
 	if (child > 0)
 		(void)waitpid(child, NULL, 0);
-	if (got < sizeof(a))
+	if (!has_answered)
 		return err_set(
 			e, CODE_NO_RESOURCE,
 			"the process that checks the scenario gave no answer; try 'kchaos validate'");
@@ -219,7 +263,8 @@ int series_preview(const struct cli *cli, const struct text_list *sets,
 
 int64_t series_each_ns(const struct series_runner *r)
 {
-	return r->done ? clock_now(&r->clock) / (int64_t)r->done : r->usual_ns;
+	return r->done ? clock_now(&r->clock) / (int64_t)r->done
+		       : r->usual_ns / (int64_t)(r->jobs ? r->jobs : 1);
 }
 
 void series_announce(const struct series_runner *r, const char *fmt, ...)
@@ -227,7 +272,7 @@ void series_announce(const struct series_runner *r, const char *fmt, ...)
 	struct strbuf line = STRBUF_INIT;
 	va_list ap;
 
-	strbuf_addf(&line, "run %zu", r->done + 1);
+	strbuf_addf(&line, "run %zu", r->done + r->running + 1);
 	if (r->all > r->done) {
 		int64_t left_ns = series_each_ns(r) * (int64_t)(r->all - r->done);
 
@@ -245,39 +290,79 @@ void series_announce(const struct series_runner *r, const char *fmt, ...)
 	strbuf_release(&line);
 }
 
-/* The run has a process group of its own, and gets each signal from here. It tells an echo from a second Ctrl-C. */
-static int series_wait_for_run(struct series_runner *r, pid_t child)
+int series_start(struct series_runner *r, const struct cli *cli, struct series_turn turn,
+		 struct err *e)
 {
-	siginfo_t info;
-	int status = -1;
+	struct series_slot *slot = r->slots;
+	int ends[2];
+	pid_t child;
 
-	while (waitpid(child, &status, WNOHANG) == 0)
-		if (os_wait_signal(&r->signals, &info) > 0 && info.si_signo != SIGCHLD) {
-			r->is_interrupted = true;
-			(void)kill(child, info.si_signo);
-		}
-	return WIFEXITED(status) ? WEXITSTATUS(status) : SERIES_EXIT_ERROR;
+	while (slot->child)
+		slot++;
+	slot->cluster.needs_fresh = turn.needs_fresh || r->wants_fresh;
+	slot->cluster.is_last = turn.is_last;
+	(void)fflush(NULL);
+	if (os_pipe(ends) < 0)
+		return err_set_errno(e, CODE_NO_RESOURCE, "cannot make a pipe");
+	child = fork();
+	if (child == 0)
+		series_run_in_child(r, slot, cli, turn, ends[1]);
+	(void)close(ends[1]);
+	if (child < 0) {
+		(void)close(ends[0]);
+		return err_set_errno(e, CODE_NO_RESOURCE,
+				     "cannot start a process for the run");
+	}
+	slot->child = child;
+	slot->from_child = ends[0];
+	slot->tag = turn.tag;
+	r->running++;
+	return 0;
+}
+
+/* A run has a process group of its own, and gets each signal from here. It tells an echo from a second Ctrl-C. */
+static struct series_slot *series_wait_for_any(struct series_runner *r, int *out_status)
+{
+	for (;;) {
+		siginfo_t info;
+
+		for (struct series_slot *s = r->slots; s < r->slots + r->jobs; s++)
+			if (s->child && waitpid(s->child, out_status, WNOHANG) != 0)
+				return s;
+		if (os_wait_signal(&r->signals, &info) <= 0 || info.si_signo == SIGCHLD)
+			continue;
+		r->is_interrupted = true;
+		for (size_t i = 0; i < r->jobs; i++)
+			if (r->slots[i].child)
+				(void)kill(r->slots[i].child, info.si_signo);
+	}
+}
+
+int series_wait(struct series_runner *r, size_t *out_tag)
+{
+	int status = -1;
+	struct series_slot *slot = series_wait_for_any(r, &status);
+	int code = WIFEXITED(status) ? WEXITSTATUS(status) : SERIES_EXIT_ERROR;
+	struct shared_cluster left;
+
+	/* The state of the cluster of a run that was killed is unknown. */
+	slot->cluster.key = 0;
+	if (series_read_answer(slot->from_child, &left, sizeof(left)))
+		slot->cluster = left;
+	slot->child = 0;
+	*out_tag = slot->tag;
+	r->running--;
+	r->done++;
+	r->failed_in_turn = exit_code_is_verdict(code) ? 0 : r->failed_in_turn + 1;
+	return code;
 }
 
 int series_run(struct series_runner *r, const struct cli *cli, struct series_turn turn,
 	       struct err *e)
 {
-	pid_t child;
-	int code;
-
 	if (series_was_interrupted(r))
 		return SERIES_EXIT_ERROR;
-	(void)fflush(NULL);
-	child = fork();
-	if (child == 0)
-		series_run_in_child(r, cli, turn);
-	if (child < 0)
-		return err_set_errno(e, CODE_NO_RESOURCE,
-				     "cannot start a process for the run");
-	code = series_wait_for_run(r, child);
-	r->done++;
-	r->failed_in_turn = exit_code_is_verdict(code) ? 0 : r->failed_in_turn + 1;
-	return code;
+	return series_start(r, cli, turn, e) < 0 ? -1 : series_wait(r, &turn.tag);
 }
 
 bool exit_code_is_verdict(int code)

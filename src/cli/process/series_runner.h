@@ -1,5 +1,5 @@
 /*
- * series_runner.h - runs one after the other: for `sweep --run`, --vary, --repeat, --try-fixes and `hunt`.
+ * series_runner.h - the runs of `sweep --run`, --vary, --repeat, --try-fixes and `hunt`.
  *
  * A run is a process of its own, forked before kchaos has any thread, so it does not differ from `kchaos run`. Ctrl-C ends
  * the current run in order. Threads: main.
@@ -9,14 +9,33 @@
 
 #include "base/clock.h"
 #include "cli/arguments/command.h"
+#include "cli/process/shared_cluster.h"
+#include "model/plan/shard.h"
 
 #include <signal.h>
+
+enum { SERIES_JOBS_MAX = 16 };
+
+/* The place of one run at a time. */
+struct series_slot {
+	/* 0: it is free */
+	pid_t child;
+	/* on which the run sends its `cluster` back */
+	int from_child;
+	size_t tag;
+	struct shared_cluster cluster;
+};
 
 struct series_runner {
 	/* Set by the caller: the number of runs, 0 if that is open; and what one takes until one has been timed. */
 	size_t all;
 	int64_t usual_ns;
+	/* runs at once; 0: one */
+	size_t jobs;
 
+	struct series_slot *slots;
+	size_t running;
+	bool wants_fresh;
 	struct clock clock;
 	size_t done, failed_in_turn;
 	bool is_quiet, is_interrupted;
@@ -26,6 +45,9 @@ struct series_runner {
 /* The time that an option allows; *ns stays without it. */
 int series_budget_of_option(const struct cli *cli, enum option option, int64_t *ns,
 			    struct err *e);
+
+/* *out stays without --shard. */
+int series_shard_of_option(const struct cli *cli, struct shard *out, struct err *e);
 
 void series_begin(struct series_runner *r, const struct cli *cli);
 void series_end(struct series_runner *r);
@@ -43,13 +65,21 @@ struct series_turn {
 	const uint64_t *seed;
 	/* It prints its progress and its verdict as a single run does. */
 	bool is_shown;
+	/* It gets a cluster of its own; the next run cannot use its cluster. */
+	bool needs_fresh, is_last;
+	/* for series_wait() */
+	size_t tag;
 };
 
 /* What the files say of a run. */
 struct series_preview {
 	uint64_t seed;
 	int64_t about_ns;
-	bool starts_cluster;
+	/* Programs on this machine would meet each other at the same ports. */
+	bool starts_cluster, has_programs;
+	size_t nodes;
+	/* of reuse.h */
+	uint64_t reuse_key;
 	char name[128];
 	/* its further settings, masked */
 	char label[256];
@@ -68,6 +98,11 @@ void series_announce(const struct series_runner *r, const char *fmt, ...)
 /* Returns its exit code; it has printed its error. -1: it could not be started. */
 int series_run(struct series_runner *r, const struct cli *cli, struct series_turn turn,
 	       struct err *e);
+
+/* The same in two steps, for several jobs. A run can start while `running` is below `jobs`. */
+int series_start(struct series_runner *r, const struct cli *cli, struct series_turn turn,
+		 struct err *e);
+int series_wait(struct series_runner *r, size_t *out_tag);
 
 /* Also by a signal that came between two runs. */
 bool series_was_interrupted(struct series_runner *r);

@@ -8,9 +8,6 @@
 #include "cli/output/run_document.h"
 #include "cli/output/series_output.h"
 
-/* How often a fix must pass, and the scenario fail without it. */
-enum { FIX_ROUNDS = 2 };
-
 struct fix_trials {
 	const struct cli *cli;
 	struct series_runner runner;
@@ -23,6 +20,9 @@ struct fix_trials {
 	struct tree told;
 	/* Candidates that may be a fix, because their runs were not made, or gave no answer. */
 	size_t undecided;
+	/* The runs without a change, and those of them that had the first run's failure. That run had to fail, so it is none of them. */
+	size_t controls_made;
+	struct proportion controls;
 };
 
 enum trial_outcome { TRIAL_PASSED, TRIAL_FAILED, TRIAL_OPEN };
@@ -36,8 +36,6 @@ struct fix_trial {
 	struct strbuf measured;
 	/* why the last run did not count as a pass; or NULL */
 	char *why;
-	/* see fix_measured_cost() */
-	char *cost;
 	/* An expectation that the first run failed has not failed in the last one. */
 	bool has_improved;
 };
@@ -87,8 +85,6 @@ static enum trial_outcome fix_trial_judge(struct fix_trials *t, struct fix_trial
 	x->why = run->v.overall == VERDICT_PASS ? fix_objection(&t->failed.f, &run->f)
 						: xstrdup(run->v.sentence.en);
 	fix_trial_note_value(x, &t->failed, run);
-	if (!x->cost)
-		x->cost = fix_measured_cost(&t->failed.f, &run->f);
 	if (x->variant && run->v.overall == VERDICT_FAIL)
 		fix_candidates_extend(&t->candidates, x->variant - 1, &run->f, &run->v);
 	if (run->v.overall == VERDICT_INCONCLUSIVE)
@@ -113,9 +109,10 @@ static enum trial_outcome fix_trial_run(struct fix_trials *t, struct fix_trial *
 	}
 	dir = series_run_dir(t->dir, x->variant, round);
 	series_announce(&t->runner, "%s", label);
-	if (exit_code_is_verdict(
-		    series_run(&t->runner, t->cli,
-			       (struct series_turn){dir, &x->sets, &seed, false}, &e)) &&
+	if (exit_code_is_verdict(series_run(
+		    &t->runner, t->cli,
+		    (struct series_turn){.dir = dir, .sets = &x->sets, .seed = &seed},
+		    &e)) &&
 	    loaded_run_open(&run, dir, cli_rigour(t->cli), &e) == 0) {
 		outcome = fix_trial_judge(t, x, &run);
 		loaded_run_close(&run);
@@ -131,48 +128,99 @@ static void fix_trial_release(struct fix_trial *x)
 {
 	strbuf_release(&x->measured);
 	free(x->why);
-	free(x->cost);
 }
 
-/* A scenario that fails only now and then would make any change look like a fix. */
-static void fix_trials_confirm(struct fix_trials *t, const char *label, const char *cost)
+/* Controls serve all candidates. False: there is no time for one. */
+static bool fix_trials_add_control(struct fix_trials *t)
 {
 	struct fix_trial same = {.measured = STRBUF_INIT};
-	enum trial_outcome outcome = fix_trial_run(t, &same, FIX_ROUNDS - 1,
-						   "without a change");
+	enum trial_outcome outcome;
 
-	if (same.passes)
-		(void)tree_add(
-			&t->told, BLOCK_PARAGRAPH,
-			"Not proven: the scenario also passed 1 of 2 times without a change. Compare more runs with '--vary'.");
-	else if (outcome == TRIAL_OPEN || same.has_improved)
-		(void)tree_add(
-			&t->told, BLOCK_PARAGRAPH,
-			"Not proven: the same failure was not seen a second time (%s).",
-			same.why);
-	else
-		tree_add(
-			&t->told, BLOCK_PARAGRAPH,
-			"Measured fix: run %s. Without it, the scenario failed 2 of 2.%s%s%s",
-			label, cost ? " With it, a run had " : "", cost ? cost : "",
-			cost ? "." : "")
-			->mood = STYLE_GOOD;
+	if (!fix_trials_have_time(t))
+		return false;
+	outcome = fix_trial_run(t, &same, t->controls_made++, "without a change");
+	t->controls.n += outcome != TRIAL_OPEN;
+	t->controls.k += outcome == TRIAL_FAILED && !same.passes && !same.has_improved;
 	fix_trial_release(&same);
+	return true;
 }
 
-/* True: it has passed each time. */
+/* The candidate and the unchanged scenario take turns, until it fails, is proven, or the time is up. */
+static enum trial_outcome fix_trial_repeat(struct fix_trials *t, struct fix_trial *x,
+					   const char *label)
+{
+	while (!fix_is_proven(t->controls, x->passes, x->variant)) {
+		enum trial_outcome outcome;
+
+		if (x->runs > t->controls_made && fix_trials_add_control(t))
+			continue;
+		if (x->runs == FIX_ROUNDS_MAX)
+			return TRIAL_OPEN;
+		outcome = fix_trial_run(t, x, x->runs, label);
+		if (outcome != TRIAL_PASSED)
+			return outcome;
+	}
+	return TRIAL_PASSED;
+}
+
+/* The table of the controls and this candidate. Appends what has changed with it to `out`. */
+static void fix_trials_compare(struct fix_trials *t, size_t variant, struct strbuf *out)
+{
+	const char *dir = t->dir;
+	char *cost = fix_advised_cost(&t->candidates, variant - 1);
+	struct run_series s;
+
+	if (run_series_open(&s,
+			    (struct series_source){&dir, 1, cli_rigour(t->cli), variant},
+			    &(struct err){0}) == 0 &&
+	    s.n_variants == 2) {
+		run_series_tell_table(&s, LANG_EN, &t->told);
+		strbuf_addf(out, " With it (%c) against without (A): %s.",
+			    s.variants[1].letter, run_series_conclusion(&s, 1).en);
+	}
+	if (cost)
+		strbuf_addf(out, " Cost: %s.", cost);
+	run_series_close(&s);
+	free(cost);
+}
+
+static void fix_trials_conclude(struct fix_trials *t, const struct fix_trial *x,
+				const char *label, bool is_proven)
+{
+	size_t rounds = fix_rounds_to_prove(t->controls, x->variant);
+	struct strbuf text = STRBUF_INIT;
+
+	strbuf_addf(&text,
+		    "%s %s. Without it, the scenario failed %zu of %zu more times.",
+		    is_proven ? "Measured fix: run" : "Not proven: running", label,
+		    t->controls.k, t->controls.n);
+	if (!is_proven && rounds)
+		strbuf_addf(
+			&text,
+			" At this rate, about %zu runs of each would tell: allow more time.",
+			rounds);
+	fix_trials_compare(t, x->variant, &text);
+	tree_add(&t->told, BLOCK_PARAGRAPH, "%s", strbuf_text(&text))->mood =
+		is_proven ? STYLE_GOOD : STYLE_NONE;
+	strbuf_release(&text);
+}
+
+/* True: it has passed each time, until it was proven or no further run was possible. */
 static bool fix_trials_try(struct fix_trials *t, const struct text_list *sets,
 			   size_t variant)
 {
 	struct fix_trial x = {.sets = *sets, .variant = variant, .measured = STRBUF_INIT};
-	enum trial_outcome outcome = TRIAL_PASSED;
 	struct strbuf label = STRBUF_INIT;
+	enum trial_outcome outcome;
+	bool is_last;
 
 	strbuf_addstr(&label, "with");
 	for (size_t i = 0; i < sets->len; i++)
 		strbuf_addf(&label, " --set %s", sets->items[i]);
-	for (size_t round = 0; round < FIX_ROUNDS && outcome == TRIAL_PASSED; round++)
-		outcome = fix_trial_run(t, &x, round, strbuf_text(&label));
+	outcome = fix_trial_repeat(t, &x, strbuf_text(&label));
+	is_last = outcome == TRIAL_PASSED ||
+		  (outcome == TRIAL_OPEN && x.runs && x.passes == x.runs &&
+		   !fix_trials_have_time(t));
 	if (x.runs)
 		strbuf_addf(&x.measured, "passed %zu of %zu%s", x.passes, x.runs,
 			    x.why ? "; " : "");
@@ -182,11 +230,11 @@ static bool fix_trials_try(struct fix_trials *t, const struct text_list *sets,
 	(void)tree_add(&t->told, BLOCK_ITEM, "%s: %s", strbuf_text(&label),
 		       strbuf_text(&x.measured));
 	t->undecided += outcome == TRIAL_OPEN;
-	if (outcome == TRIAL_PASSED)
-		fix_trials_confirm(t, strbuf_text(&label), x.cost);
+	if (is_last)
+		fix_trials_conclude(t, &x, strbuf_text(&label), outcome == TRIAL_PASSED);
 	strbuf_release(&label);
 	fix_trial_release(&x);
-	return outcome == TRIAL_PASSED;
+	return is_last;
 }
 
 static int fix_trials_make(struct fix_trials *t, const char *dir, struct err *e)
@@ -239,7 +287,8 @@ int experiment_check_fixes(const struct cli *cli, struct err *e)
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
 			"'--try-fixes' and the scenario's 'which_role' each choose the variants: omit one of them");
-	if (experiment_check_options(cli, OPTION_TRY_FIXES, e) < 0)
+	if (experiment_check_options(cli, OPTION_TRY_FIXES, e) < 0 ||
+	    experiment_check_single(cli, e) < 0)
 		return -1;
 	return experiment_check_fixes_cluster(!cli->count[OPTION_ADOPT], e);
 }
@@ -259,8 +308,9 @@ int experiment_try_fixes(const struct cli *cli, struct err *e)
 	t.seed = preview.seed;
 	dir = run_dir_of_options(cli, preview.name);
 	series_begin(&t.runner, cli);
-	rc = series_run(&t.runner, cli, (struct series_turn){dir, NULL, &t.seed, true},
-			e);
+	rc = series_run(
+		&t.runner, cli,
+		(struct series_turn){.dir = dir, .seed = &t.seed, .is_shown = true}, e);
 	t.until_ns = clock_now(&t.runner.clock) + budget_ns;
 	if (rc == verdict_exit_code(VERDICT_FAIL) && fix_trials_make(&t, dir, e) < 0)
 		rc = -1;

@@ -2,12 +2,15 @@
 #include "cli/process/experiments.h"
 
 #include "base/file.h"
+#include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "cli/output/run_document.h"
 #include "cli/output/series_output.h"
 #include "record/writer.h"
 #include "scenario/scenario.h"
+
+#include <unistd.h>
 
 /* The answer to `which_role` rests on verdicts, which vary less than times. */
 enum { USUAL_ROUNDS = 3, ROLE_ROUNDS = 2 };
@@ -153,6 +156,8 @@ struct varied_series {
 	struct variants variants;
 	struct series_preview previews[SERIES_VARIANTS_MAX];
 	struct series_runner runner;
+	struct shard shard;
+	size_t rounds;
 	char *dir;
 	/* runs that ended with an error */
 	size_t errors;
@@ -202,70 +207,165 @@ static int vary_read_options(const struct cli *cli, struct variants *variants,
 	return 0;
 }
 
+static int vary_read_jobs(const struct cli *cli, int64_t *out, struct err *e)
+{
+	const char *text = cli->value[OPTION_JOBS];
+
+	*out = 1;
+	if (!text || (str_to_int(text, out) && *out >= 1 && *out <= SERIES_JOBS_MAX))
+		return 0;
+	return err_set(
+		e, CODE_OPTION_VALUE,
+		"option '--jobs' must be a whole number from 1 to %d, not '%.100s'",
+		SERIES_JOBS_MAX, text);
+}
+
 int experiment_check_series(const struct cli *cli, struct err *e)
 {
 	struct variants variants = {0};
-	int64_t rounds;
+	int64_t rounds, jobs;
 	int rc = vary_read_options(cli, &variants, &rounds, e);
 
 	variants_release(&variants);
-	return rc;
+	return rc < 0 || vary_read_jobs(cli, &jobs, e) < 0
+		       ? -1
+		       : series_shard_of_option(cli, &(struct shard){0}, e);
+}
+
+int experiment_check_single(const struct cli *cli, struct err *e)
+{
+	enum option own = cli->count[OPTION_JOBS] ? OPTION_JOBS : OPTION_SHARD;
+
+	return cli->count[own]
+		       ? err_set(e, CODE_OPTIONS_TOGETHER,
+				 "'--%s' divides the runs of a series: add '--vary' or '--repeat'",
+				 cli_options[own].name)
+		       : 0;
+}
+
+/* Clusters that wait for each other's CPUs would measure the machine. One that kchaos has not started bears one run at a time. */
+static size_t vary_count_jobs(const struct series_preview *p, size_t wanted)
+{
+	enum { MIB_PER_NODE = 1024, CORES_PER_CLUSTER = 2 };
+	size_t cores = (size_t)sysconf(_SC_NPROCESSORS_ONLN),
+	       mib = (size_t)(sysconf(_SC_PHYS_PAGES) / 1024 *
+			      (sysconf(_SC_PAGESIZE) / 1024));
+	size_t by_cores = p->nodes > 1 ? cores / CORES_PER_CLUSTER : cores;
+	size_t by_memory = p->starts_cluster && !p->has_programs
+				   ? mib / MIB_PER_NODE / p->nodes
+				   : 1;
+	size_t most = by_cores < by_memory ? by_cores : by_memory;
+
+	most = most ? most : 1;
+	if (wanted > most)
+		log_warning(
+			CODE_OPTION_VALUE, "run",
+			"'--jobs' is lowered to %zu, because more of these runs would disturb each other here; '--shard' divides a series among machines",
+			most);
+	return wanted < most ? wanted : most;
 }
 
 static int varied_series_prepare(struct varied_series *s, struct err *e)
 {
 	const struct cli *cli = s->cli;
-	int64_t rounds;
+	int64_t rounds, jobs;
 
-	if (vary_read_options(cli, &s->variants, &rounds, e) < 0)
+	if (vary_read_options(cli, &s->variants, &rounds, e) < 0 ||
+	    vary_read_jobs(cli, &jobs, e) < 0 ||
+	    series_shard_of_option(cli, &s->shard, e) < 0)
 		return -1;
 	for (size_t i = 0; i < s->variants.len; i++)
 		if (series_preview(cli, &s->variants.at[i], PREVIEW_ASKS, &s->previews[i],
 				   e) < 0)
 			return -1;
-	s->runner = (struct series_runner){.all = (size_t)rounds * s->variants.len,
-					   .usual_ns = s->previews->about_ns};
+	s->rounds = (size_t)rounds;
+	s->runner = (struct series_runner){
+		.usual_ns = s->previews->about_ns,
+		.jobs = vary_count_jobs(s->previews, (size_t)jobs)};
+	for (size_t round = 0; round < s->rounds; round++)
+		s->runner.all += shard_has(s->shard, round) ? s->variants.len : 0;
 	s->dir = run_dir_of_options(cli, s->previews->name);
-	return record_make_dir(s->dir, e);
+	if (record_make_dir(s->dir, e) < 0)
+		return -1;
+	return s->shard.of ? series_save_shard(s->dir, s->shard, e) : 0;
 }
 
-static int varied_series_step(struct varied_series *s, size_t variant, size_t round,
-			      struct err *e)
+static int varied_series_start(struct varied_series *s, size_t variant, size_t round,
+			       struct err *e)
 {
+	const struct series_preview *next =
+		&s->previews[(variant + s->runner.jobs) % s->variants.len];
+	size_t started = s->runner.done + s->runner.running;
 	char *dir = series_run_dir(s->dir, variant, round);
 	uint64_t seed = s->previews->seed + round;
-	int code;
+	struct series_turn turn = {.dir = dir,
+				   .sets = &s->variants.at[variant],
+				   .seed = &seed,
+				   .is_last = started + s->runner.jobs >= s->runner.all ||
+					      next->reuse_key !=
+						      s->previews[variant].reuse_key,
+				   .tag = started};
+	int rc;
 
 	series_announce(&s->runner, "%s %s", dir, s->previews[variant].label);
-	code = file_make_dirs(dir, e) < 0
-		       ? -1
-		       : series_run(&s->runner, s->cli,
-				    (struct series_turn){dir, &s->variants.at[variant],
-							 &seed, false},
-				    e);
+	rc = file_make_dirs(dir, e) < 0 ? -1 : series_start(&s->runner, s->cli, turn, e);
 	free(dir);
-	if (code < 0)
-		return -1;
-	if (s->runner.is_interrupted)
+	return rc;
+}
+
+/* Waits until at most `running` runs are left. */
+static int varied_series_wait(struct varied_series *s, size_t running, struct err *e)
+{
+	bool is_hopeless = false;
+
+	while (s->runner.running > running) {
+		size_t started;
+		bool has_verdict = exit_code_is_verdict(
+			series_wait(&s->runner, &started));
+
+		s->errors += !has_verdict;
+		/* A setting that a run refuses would be refused in each round. */
+		is_hopeless |= series_is_stuck(&s->runner) ||
+			       (!has_verdict && started < s->variants.len);
+	}
+	if (series_was_interrupted(&s->runner))
 		return err_set(e, CODE_INTERRUPTED,
 			       "interrupted; the finished runs are in %s", s->dir);
-	s->errors += !exit_code_is_verdict(code);
-	/* A setting that a run refuses would be refused in each round. */
-	if (series_is_stuck(&s->runner) || (s->errors && round == 0))
-		return err_set(
-			e, CODE_ENVIRONMENT,
-			"the series ended early, for the reason above; correct it, and start it again");
-	return 0;
+	return is_hopeless
+		       ? err_set(e, CODE_ENVIRONMENT,
+				 "the series ended early, for the reason above; correct it, and start it again")
+		       : 0;
+}
+
+static int varied_series_run(struct varied_series *s, struct err *e)
+{
+	for (size_t round = 0; round < s->rounds; round++)
+		for (size_t i = 0; shard_has(s->shard, round) && i < s->variants.len; i++)
+			if (varied_series_wait(s, s->runner.jobs - 1, e) < 0 ||
+			    varied_series_start(s, i, round, e) < 0) {
+				(void)varied_series_wait(s, 0, &(struct err){0});
+				return -1;
+			}
+	return varied_series_wait(s, 0, e);
 }
 
 /* Also after an error of the series. */
 static int varied_series_report(const struct varied_series *s, struct err *e)
 {
+	const char *dir = s->dir;
 	struct run_series all;
 	int rc;
 
-	run_series_open(&all, s->dir, cli_rigour(s->cli));
-	rc = verdict_exit_code(run_series_verdict(&all));
+	if (!s->runner.all) {
+		(void)printf(
+			"This shard has no run, because the series has only %zu round%s.\n",
+			s->rounds, s->rounds == 1 ? "" : "s");
+		return 0;
+	}
+	rc = run_series_open(&all, (struct series_source){&dir, 1, cli_rigour(s->cli), 0},
+			     e) < 0
+		     ? -1
+		     : verdict_exit_code(run_series_verdict(&all));
 	if (rc == 0 && s->errors)
 		rc = verdict_exit_code(VERDICT_INCONCLUSIVE);
 	if (all.len && series_write_files(s->cli, &all, s->dir, e) < 0)
@@ -285,9 +385,7 @@ int experiment_run_series(const struct cli *cli, struct err *e)
 
 	if (rc == 0) {
 		series_begin(&s.runner, cli);
-		for (size_t round = 0; rc == 0 && s.runner.done < s.runner.all; round++)
-			for (size_t i = 0; rc == 0 && i < s.variants.len; i++)
-				rc = varied_series_step(&s, i, round, e);
+		rc = varied_series_run(&s, e);
 		if (rc == 0)
 			rc = varied_series_report(&s, e);
 		else

@@ -77,4 +77,10 @@ bool override_decides_node(const struct overrides *all, const struct override *o
 bool overrides_change_topic(const struct overrides *all, const char *topic,
 			    const char *name);
 
+/* Whether a program obeys its variable cannot be seen. */
+static inline bool override_is_only_passed(const struct override *o)
+{
+	return override_is_variable(o) || o->place == OVERRIDE_SERVICE;
+}
+
 #endif

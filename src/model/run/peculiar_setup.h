@@ -10,6 +10,8 @@
 
 /* In the environment of a run: the names of the nodes that got a volume from kchaos, with spaces between them. */
 #define ADDED_VOLUMES "volumes added"
+/* There, too: the run of its series whose cluster it has taken over. */
+#define SHARED_CLUSTER "cluster taken from"
 
 /*
  * Adds the nodes that set `id` at the start although their role ignores it, if all nodes that apply it have Kafka's default

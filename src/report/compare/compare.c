@@ -7,6 +7,14 @@
 
 /* ---- one number against another ---- */
 
+/* Of a share of which more is better, the rest counts. */
+static bool compared_is_tolerated(const struct compared *c, const struct value *low,
+				  const struct value *high)
+{
+	return c->sense == SENSE_MORE ? 1 - low->hi <= (1 - high->lo) * (1 + c->tolerance)
+				      : high->lo <= low->hi * (1 + c->tolerance);
+}
+
 enum difference compared_difference(const struct compared *c, size_t i)
 {
 	const struct value *a = &c->of[0], *b = &c->of[i];
@@ -23,6 +31,9 @@ enum difference compared_difference(const struct compared *c, size_t i)
 		return DIFFERENCE_WITHIN;
 	if (c->sense == SENSE_NEITHER)
 		return DIFFERENCE_OTHER;
+	if (a->at < b->at ? compared_is_tolerated(c, a, b)
+			  : compared_is_tolerated(c, b, a))
+		return DIFFERENCE_CHANCE;
 	return (b->at < a->at) == (c->sense == SENSE_LESS) ? DIFFERENCE_BETTER
 							   : DIFFERENCE_WORSE;
 }
@@ -86,7 +97,8 @@ static void release_row(struct compared *row, size_t n)
 static void compare_add_row(const struct comparison *c, struct compared_part *part,
 			    const struct metric *m, struct metric_scope *scopes)
 {
-	struct compared row = {m->what, m->sense, xcalloc(c->len, sizeof(*row.of))};
+	struct compared row = {m->what, m->sense, xcalloc(c->len, sizeof(*row.of)),
+			       c->tolerance};
 	size_t n = 0;
 
 	for (size_t i = 0; i < c->len; i++) {
@@ -237,9 +249,10 @@ static void compare_list_unmeasured(struct comparison *c, size_t run)
 
 /* ---- all of it ---- */
 
-void compare_make(struct comparison *c, const struct loaded_run *runs, size_t len)
+void compare_make(struct comparison *c, const struct loaded_run *runs, size_t len,
+		  double tolerance)
 {
-	*c = (struct comparison){.runs = runs, .len = len};
+	*c = (struct comparison){.runs = runs, .len = len, .tolerance = tolerance};
 	compare_settings(c);
 	compare_list_unmeasured(c, 0);
 	for (size_t i = 1; i < len; i++) {

@@ -19,6 +19,8 @@ struct value {
 	double at, lo, hi;
 	char *text;
 	const char *caveat; /* why it cannot be compared; NULL: it can */
+	/* An outage that lasted until the run ended, so `at` is a lower bound. */
+	bool is_unended;
 };
 
 enum sense {
@@ -32,6 +34,8 @@ struct compared {
 	const char *what;
 	enum sense sense;
 	struct value *of; /* as the runs */
+	/* see compare_make() */
+	double tolerance;
 };
 
 enum difference {
@@ -39,7 +43,7 @@ enum difference {
 	DIFFERENCE_CAVEAT, /* one of the numbers proves nothing */
 	DIFFERENCE_SAME,   /* equal numbers */
 	DIFFERENCE_WITHIN, /* not larger than the error bars */
-	DIFFERENCE_CHANCE, /* it has no error bar: with one run each it may be chance */
+	DIFFERENCE_CHANCE, /* these runs do not show whether it is chance */
 	DIFFERENCE_OTHER,  /* larger than the bars; neither is better */
 	DIFFERENCE_BETTER,
 	DIFFERENCE_WORSE,
@@ -64,6 +68,7 @@ struct compared_setting {
 struct comparison {
 	const struct loaded_run *runs;
 	size_t len;
+	double tolerance;
 	struct compared_setting *settings;
 	size_t n_settings;
 	char **unshared; /* what was not compared, a sentence each */
@@ -72,8 +77,12 @@ struct comparison {
 	size_t n_parts;
 };
 
-/* `len` >= 2. */
-void compare_make(struct comparison *c, const struct loaded_run *runs, size_t len);
+/* Equal runs differ by up to this share of a value, as when the killed node is the controller in only one of them. */
+#define COMPARE_USUAL_TOLERANCE 1.0
+
+/* `len` >= 2. A value is better or worse only if it differs by more than the share `tolerance`, beyond the error bars. */
+void compare_make(struct comparison *c, const struct loaded_run *runs, size_t len,
+		  double tolerance);
 void compare_release(struct comparison *c);
 
 /* Did anything get worse beyond its error bars, in any run against the first? */

@@ -49,7 +49,7 @@ static const char *scope_caveat(const struct metric_scope *s)
 static struct value value_between(double lo, double at, double hi, char *text,
 				  const char *caveat)
 {
-	return (struct value){true, at, lo, hi, text, caveat};
+	return (struct value){true, at, lo, hi, text, caveat, false};
 }
 
 static struct value value_exactly(double at, char *text, const char *caveat)
@@ -408,11 +408,22 @@ static struct value metric_longest_outage(const struct metric_scope *s)
 {
 	struct subject of = metric_subject(s);
 	struct subject_outage o;
+	struct value v;
 
 	if (!metric_has_scheduled_load(s))
 		return value_none;
 	o = subject_outage_within(findings_of(s), &of, scope_span(s));
-	return o.ns > 0 ? value_of_length(o.ns, o.bar_ns, load_caveat(s)) : no_outage(s);
+	if (o.ns <= 0)
+		return no_outage(s);
+	v = value_of_length(o.ns, o.bar_ns, load_caveat(s));
+	v.is_unended = s->phase == WHOLE_RUN && o.window &&
+		       window_lasts_to_the_end(findings_of(s), o.window);
+	if (v.is_unended) {
+		free(v.text);
+		v.text = xasprintf("at least %s", DURATION_TEXT(o.ns));
+		v.hi = (double)INFINITY;
+	}
+	return v;
 }
 
 /* The latency over time, of buckets with responses. Caller frees. */
@@ -526,7 +537,7 @@ const struct series_metric series_metrics[] = {
 	{MSG_SERIES_DUPLICATED,
 	 SERIES_DAMAGE,
 	 {NULL, SENSE_LESS, damage_in_all, DAMAGE_DUPLICATED}},
-	{MSG_SERIES_OUTAGE, SERIES_OUTAGE, {NULL, SENSE_LESS, metric_longest_outage, 0}},
+	{MSG_SERIES_OUTAGE, SERIES_TIME, {NULL, SENSE_LESS, metric_longest_outage, 0}},
 	{MSG_SERIES_P50, SERIES_TIME, {NULL, SENSE_LESS, metric_latency, 5000}},
 	{MSG_SERIES_P99, SERIES_TIME, {NULL, SENSE_LESS, metric_latency, 9900}},
 	{MSG_SERIES_RATE, SERIES_RATE, {NULL, SENSE_MORE, perf_rate, 0}},

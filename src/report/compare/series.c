@@ -5,15 +5,8 @@
 #include "base/mem.h"
 #include "report/compare/parts.h"
 
-#include <math.h>
-
-/* A few runs may agree by chance, so an interval reaches at least these parts of its mean beyond the values. */
-#define SERIES_LEAST_MARGIN  0.05
-#define SERIES_MARGIN_OF_TWO 0.25
-
-/* Clients retry about once a second, so outages vary in such steps. A few runs may all be on the same step. */
-#define SERIES_OUTAGE_MARGIN_NS 6e8
-enum { SERIES_FEW_RUNS = 3 };
+#define SHARD_FILE "shard"
+enum { SHARD_FILE_BYTES = 64 };
 
 /* ---- the runs ---- */
 
@@ -40,9 +33,33 @@ static size_t series_count_rounds(const char *dir, size_t variant)
 	return n;
 }
 
+int series_save_shard(const char *dir, struct shard shard, struct err *e)
+{
+	char *path = path_join(dir, SHARD_FILE),
+	     *text = xasprintf("%zu/%zu\n", shard.number, shard.of);
+	int rc = file_write_atomic(path, text, strlen(text), e);
+
+	free(text);
+	free(path);
+	return rc;
+}
+
+static struct shard series_read_shard(const char *dir)
+{
+	char *path = path_join(dir, SHARD_FILE);
+	struct strbuf text = STRBUF_INIT;
+	struct shard shard = {0};
+
+	if (file_read(path, SHARD_FILE_BYTES, &text, &(struct err){0}) == 0)
+		(void)shard_parse(strbuf_text(&text), &shard);
+	strbuf_release(&text);
+	free(path);
+	return shard;
+}
+
 bool dir_has_series(const char *dir)
 {
-	return series_count_rounds(dir, 0) > 0;
+	return series_count_rounds(dir, 0) > 0 || series_read_shard(dir).of;
 }
 
 /* One that ended by itself before its faults has a verdict. */
@@ -56,29 +73,85 @@ static bool run_has_finished(const struct loaded_run *r)
 	       (r->f.phases->begun || r->f.cluster_too_small || r->f.overloaded);
 }
 
-static void series_open_variant(struct run_series *s, const char *dir, size_t variant,
-				size_t rounds, unsigned rigour)
+/* What one of the folders has. */
+struct series_folder {
+	const char *dir;
+	struct shard shard;
+	size_t rounds[SERIES_VARIANTS_MAX];
+};
+
+static void series_open_run(struct run_series *s, const char *dir, size_t variant,
+			    size_t round, unsigned rigour)
+{
+	char *path = series_run_dir(dir, variant, round);
+	struct err unread = {0};
+	bool is_open = loaded_run_open(&s->runs[s->len], path, rigour, &unread) == 0;
+
+	if (is_open && run_has_finished(&s->runs[s->len])) {
+		s->len++;
+	} else {
+		text_list_add(&s->unfinished, path_last(path));
+		if (is_open)
+			loaded_run_close(&s->runs[s->len]);
+	}
+	free(path);
+}
+
+static void series_open_variant(struct run_series *s, struct series_source from,
+				const struct series_folder *folders, size_t variant)
 {
 	size_t first = s->len;
 
-	for (size_t round = 0; round < rounds; round++) {
-		char *path = series_run_dir(dir, variant, round);
-		struct err unread = {0};
-		bool is_open = loaded_run_open(&s->runs[s->len], path, rigour, &unread) ==
-			       0;
-
-		if (is_open && run_has_finished(&s->runs[s->len])) {
-			s->len++;
-		} else {
-			text_list_add(&s->unfinished, path_last(path));
-			if (is_open)
-				loaded_run_close(&s->runs[s->len]);
-		}
-		free(path);
-	}
+	for (size_t round = 0; round < SERIES_RUNS_MAX; round++)
+		for (const struct series_folder *f = folders; f < folders + from.len; f++)
+			if (round < f->rounds[variant] && shard_has(f->shard, round))
+				series_open_run(s, f->dir, variant, round, from.rigour);
 	if (s->len > first)
 		s->variants[s->n_variants++] = (struct series_variant){
 			*LETTER(variant), NULL, s->runs + first, s->len - first};
+}
+
+static void series_list_missing_shards(struct run_series *s,
+				       const struct series_folder *folders, size_t n)
+{
+	for (size_t number = 1; number <= folders->shard.of; number++) {
+		bool is_there = false;
+
+		for (size_t i = 0; i < n; i++)
+			is_there |= shard_has(folders[i].shard, number - 1);
+		if (!is_there)
+			*GROW(s->missing_shards.items, s->missing_shards.len) = xasprintf(
+				"%zu/%zu", number, folders->shard.of);
+	}
+}
+
+static bool runs_are_one_variant(const struct plan *a, const struct plan *b)
+{
+	bool are = strcmp(a->name, b->name) == 0 && a->sets.len == b->sets.len;
+
+	for (size_t i = 0; are && i < a->sets.len; i++)
+		are = text_list_has(&b->sets, a->sets.items[i]);
+	return are;
+}
+
+/* A run that counted twice would make a difference look sure. */
+static int series_check_joined(const struct series_variant *v, struct err *e)
+{
+	for (const struct loaded_run *r = v->runs; r < v->runs + v->len; r++)
+		for (const struct loaded_run *other = v->runs; other < r; other++) {
+			if (!runs_are_one_variant(&other->run.header.plan,
+						  &r->run.header.plan))
+				return err_set(
+					e, CODE_ARGUMENTS,
+					"'%s' and '%s' have different scenarios or settings: join only folders of one series",
+					other->dir, r->dir);
+			if (other->run.header.run_id == r->run.header.run_id)
+				return err_set(
+					e, CODE_ARGUMENTS,
+					"'%s' and '%s' are the same run: name each folder once",
+					other->dir, r->dir);
+		}
+	return 0;
 }
 
 static char *series_variant_label(const struct run_series *s,
@@ -105,17 +178,87 @@ static char *series_variant_label(const struct run_series *s,
 	return label;
 }
 
-void run_series_open(struct run_series *s, const char *dir, unsigned rigour)
+/* `like` NULL: of the whole run. */
+static struct value series_measure(const struct loaded_run *r,
+				   const struct series_metric *m,
+				   const struct workload_plan *like)
 {
-	size_t rounds[SERIES_VARIANTS_MAX], n = 0;
+	struct metric_scope scope = {
+		r, WHOLE_RUN,
+		like ? compare_find_workload(&r->run.header.plan, like) : NO_WORKLOAD,
+		m->metric.of};
+	struct value v = {0};
 
-	for (size_t i = 0; i < SERIES_VARIANTS_MAX; i++)
-		n += rounds[i] = series_count_rounds(dir, i);
+	if (scope.workload != NOT_THERE && !r->f.overloaded && !r->f.cluster_too_small)
+		v = m->metric.measure(&scope);
+	if (m->unit != SERIES_DAMAGE && verdicts_blame_machine(&r->v, &r->f))
+		v.caveat = "the machine was busy";
+	return v;
+}
+
+static void series_add_row(struct run_series *s, const struct series_metric *m,
+			   const struct workload_plan *like)
+{
+	struct series_row row = {.unit = m->unit, .sense = m->metric.sense};
+	bool has_any = false;
+
+	for (size_t i = 0; i < s->n_variants; i++) {
+		for (size_t k = 0; k < s->variants[i].len; k++)
+			pooled_add(&row.of[i],
+				   series_measure(&s->variants[i].runs[k], m, like));
+		has_any |= row.of[i].n > 0;
+	}
+	if (!has_any)
+		return;
+	row.what = MESSAGE_OF(m->title, records_owner(&s->runs->f, ALL_SOURCES,
+						      like ? like->name : NULL));
+	*GROW(s->rows.at, s->rows.len) = row;
+}
+
+static void series_add_rows(struct run_series *s)
+{
+	const struct plan *plan = &s->runs->run.header.plan;
+
+	for (const struct series_metric *m = series_metrics; s->len && m->metric.measure;
+	     m++) {
+		if (m->unit == SERIES_DAMAGE)
+			series_add_row(s, m, NULL);
+		for (size_t i = 0; m->unit != SERIES_DAMAGE && i < plan->n_workloads; i++)
+			if (m->title == MSG_SERIES_OUTAGE ||
+			    plan->workloads[i].kind == WORKLOAD_PRODUCE ||
+			    operation_is_of_application(
+				    workload_operation(&plan->workloads[i])))
+				series_add_row(s, m, &plan->workloads[i]);
+	}
+	series_rows_judge(&s->rows, s->n_variants);
+}
+
+int run_series_open(struct run_series *s, struct series_source from, struct err *e)
+{
+	struct series_folder *folders = xcalloc(from.len, sizeof(*folders));
+	size_t n = 0;
+	int rc = 0;
+
+	for (size_t i = 0; i < from.len; i++) {
+		folders[i] = (struct series_folder){
+			from.dirs[i], series_read_shard(from.dirs[i]), {0}};
+		for (size_t k = 0; k < SERIES_VARIANTS_MAX; k++)
+			if (!k || !from.only || k == from.only)
+				n += folders[i].rounds[k] = series_count_rounds(
+					from.dirs[i], k);
+	}
 	*s = (struct run_series){.runs = xcalloc(n + 1, sizeof(*s->runs))};
 	for (size_t i = 0; i < SERIES_VARIANTS_MAX; i++)
-		series_open_variant(s, dir, i, rounds[i], rigour);
-	for (size_t i = 0; i < s->n_variants; i++)
+		series_open_variant(s, from, folders, i);
+	series_list_missing_shards(s, folders, from.len);
+	for (size_t i = 0; i < s->n_variants; i++) {
 		s->variants[i].label = series_variant_label(s, &s->variants[i]);
+		if (rc == 0 && from.len > 1)
+			rc = series_check_joined(&s->variants[i], e);
+	}
+	series_add_rows(s);
+	free(folders);
+	return rc;
 }
 
 void run_series_close(struct run_series *s)
@@ -124,6 +267,8 @@ void run_series_close(struct run_series *s)
 		free(s->variants[i].label);
 	loaded_runs_close(s->runs, s->len);
 	text_list_release(&s->unfinished);
+	text_list_release(&s->missing_shards);
+	series_rows_release(&s->rows);
 }
 
 /* The last value of --set without its place; NULL: that is not this role. */
@@ -184,121 +329,32 @@ enum verdict run_series_verdict(const struct run_series *s)
 	return all;
 }
 
-/* ---- their values ---- */
-
-/* The range of a few runs understates the spread, so the interval is wider for fewer. */
-struct pooled_value values_pool(const struct value *all, size_t n, enum series_unit unit)
+/* A loss needs no second run to count. Other damage does, unless every run has it. */
+static enum verdict series_row_regression(const struct series_row *row, size_t variant)
 {
-	struct pooled_value p = {.mean = {.lo = HUGE_VAL}, .least = HUGE_VAL};
-	double margin;
+	const struct pooled_value *p = &row->of[variant];
 
-	for (const struct value *v = all; v < all + n; v++) {
-		if (!v->there)
-			continue;
-		p.n++;
-		p.mean = (struct value){true,
-					p.mean.at + (v->at - p.mean.at) / (double)p.n,
-					fmin(p.mean.lo, v->lo),
-					fmax(p.mean.hi, v->hi),
-					NULL,
-					v->caveat ? v->caveat : p.mean.caveat};
-		p.least = fmin(p.least, v->at);
-		p.most = fmax(p.most, v->at);
-	}
-	if (p.n < 2 || unit == SERIES_DAMAGE)
-		return p;
-	margin = fmax(
-		2 * (p.most - p.least) / (double)((p.n - 1) * (p.n - 1)),
-		fmax(SERIES_MARGIN_OF_TWO / (double)(p.n - 1), SERIES_LEAST_MARGIN) *
-			p.mean.at);
-	if (unit == SERIES_OUTAGE && p.n <= SERIES_FEW_RUNS)
-		margin = fmax(margin, SERIES_OUTAGE_MARGIN_NS);
-	p.mean.lo = fmin(p.mean.lo, p.least - margin);
-	p.mean.hi = fmax(p.mean.hi, p.most + margin);
-	return p;
+	if (p->difference == DIFFERENCE_WORSE)
+		return VERDICT_FAIL;
+	if (!series_damage_is_one_sided(row, variant) || !p->hits)
+		return VERDICT_PASS;
+	return !row->of->caveat && (row->what.id == MSG_SERIES_LOST ||
+				    (p->hits == p->n && p->n > 1))
+		       ? VERDICT_FAIL
+		       : VERDICT_INCONCLUSIVE;
 }
 
-enum difference pooled_difference(const struct pooled_value *first,
-				  const struct pooled_value *other, enum sense sense)
+enum verdict run_series_regression(const struct run_series *s)
 {
-	struct value both[] = {first->mean, other->mean};
+	enum verdict all = s->unfinished.len || s->missing_shards.len ||
+					   s->n_variants < 2 ||
+					   s->variants[s->n_variants - 1].len < 2
+				   ? VERDICT_INCONCLUSIVE
+				   : VERDICT_PASS;
 
-	return compared_difference(
-		&(struct compared){
-			NULL, first->n < 2 || other->n < 2 ? SENSE_CHANCE : sense, both},
-		1);
-}
-
-/* `like` NULL: of the whole run. */
-static void series_add_row(struct series_rows *all, const struct run_series *s,
-			   const struct series_metric *m,
-			   const struct workload_plan *like)
-{
-	struct series_row row = {.unit = m->unit, .sense = m->metric.sense};
-	struct value *values = xcalloc(s->len, sizeof(*values));
-	bool has_any = false;
-
-	for (size_t i = 0; i < s->len; i++) {
-		const struct loaded_run *r = &s->runs[i];
-		struct metric_scope scope = {
-			r, WHOLE_RUN,
-			like ? compare_find_workload(&r->run.header.plan, like)
-			     : NO_WORKLOAD,
-			m->metric.of};
-
-		if (scope.workload != NOT_THERE && !r->f.overloaded &&
-		    !r->f.cluster_too_small)
-			values[i] = m->metric.measure(&scope);
-		free(values[i].text);
-		if (m->unit != SERIES_DAMAGE && verdicts_blame_machine(&r->v, &r->f))
-			values[i].caveat = "the machine was busy";
-		has_any |= values[i].there;
-	}
-	for (size_t i = 0; i < s->n_variants; i++)
-		row.of[i] = values_pool(values + (s->variants[i].runs - s->runs),
-					s->variants[i].len, m->unit);
-	free(values);
-	if (!has_any)
-		return;
-	row.what = MESSAGE_OF(m->title, records_owner(&s->runs->f, ALL_SOURCES,
-						      like ? like->name : NULL));
-	*GROW(all->at, all->len) = row;
-}
-
-struct series_rows run_series_rows(const struct run_series *s)
-{
-	const struct plan *plan = &s->runs->run.header.plan;
-	struct series_rows all = {0};
-
-	for (const struct series_metric *m = series_metrics; s->len && m->metric.measure;
-	     m++) {
-		if (m->unit == SERIES_DAMAGE)
-			series_add_row(&all, s, m, NULL);
-		for (size_t i = 0; m->unit != SERIES_DAMAGE && i < plan->n_workloads; i++)
-			if (m->title == MSG_SERIES_OUTAGE ||
-			    plan->workloads[i].kind == WORKLOAD_PRODUCE ||
-			    operation_is_of_application(
-				    workload_operation(&plan->workloads[i])))
-				series_add_row(&all, s, m, &plan->workloads[i]);
-	}
+	for (size_t i = 0; i < s->rows.len; i++)
+		for (size_t k = 1; k < s->n_variants && all != VERDICT_FAIL; k++)
+			if (series_row_regression(&s->rows.at[i], k) != VERDICT_PASS)
+				all = series_row_regression(&s->rows.at[i], k);
 	return all;
-}
-
-void series_rows_release(struct series_rows *all)
-{
-	free(all->at);
-}
-
-bool run_series_is_worse(const struct run_series *s)
-{
-	struct series_rows rows = run_series_rows(s);
-	bool is_worse = false;
-
-	for (size_t i = 0; i < rows.len; i++)
-		for (size_t k = 1; k < s->n_variants; k++)
-			is_worse |= pooled_difference(rows.at[i].of, &rows.at[i].of[k],
-						      rows.at[i].sense) ==
-				    DIFFERENCE_WORSE;
-	series_rows_release(&rows);
-	return is_worse;
 }

@@ -7,10 +7,9 @@
 #ifndef REPORT_COMPARE_SERIES_H
 #define REPORT_COMPARE_SERIES_H
 
-#include "report/compare/compare.h"
+#include "model/plan/shard.h"
+#include "report/compare/pooled.h"
 #include "report/render/tree.h"
-
-enum { SERIES_VARIANTS_MAX = 26, SERIES_RUNS_MAX = 200 };
 
 struct series_variant {
 	char letter;
@@ -28,14 +27,29 @@ struct run_series {
 	size_t n_variants;
 	/* "B2": runs that ended before their last phase, or cannot be read */
 	struct text_list unfinished;
+	/* "2/4": parts of the series that are in none of its folders */
+	struct text_list missing_shards;
+	/* The first one is the verdict. */
+	struct series_rows rows;
 };
 
 /* "DIR/B2", for variant 1 in round 1. Caller frees. */
 char *series_run_dir(const char *dir, size_t variant, size_t round);
 bool dir_has_series(const char *dir);
 
-/* It may have no run. */
-void run_series_open(struct run_series *s, const char *dir, unsigned rigour);
+/* Marks the folder as a part of a series. */
+int series_save_shard(const char *dir, struct shard shard, struct err *e);
+
+struct series_source {
+	const char *const *dirs;
+	size_t len;
+	unsigned rigour;
+	/* Only this variant is read beside the first; 0: all. */
+	size_t only;
+};
+
+/* It may have no run. Fails if the folders are not of one series. The caller closes it in any case. */
+int run_series_open(struct run_series *s, struct series_source from, struct err *e);
 void run_series_close(struct run_series *s);
 
 /* The places of the setting of `which_role`, in the order of the variants. */
@@ -56,35 +70,25 @@ enum role_answer run_series_role(const struct run_series *s, const char **out_se
 /* Fail before inconclusive before pass; an unfinished run is inconclusive. With `which_role`, it passes if it has found the role. */
 enum verdict run_series_verdict(const struct run_series *s);
 
-/* The values of one number in the runs of a variant. */
-struct pooled_value {
-	/* Their mean, and the interval that another variant must stay clear of. It has no text. */
-	struct value mean;
-	double least, most;
-	size_t n;
-};
+/* For a pipeline: fail if a variant is worse than the first, and inconclusive if runs are missing to say that it is not. */
+enum verdict run_series_regression(const struct run_series *s);
 
-enum series_unit { SERIES_TIME, SERIES_OUTAGE, SERIES_RATE, SERIES_DAMAGE };
-struct pooled_value values_pool(const struct value *all, size_t n, enum series_unit unit);
-enum difference pooled_difference(const struct pooled_value *first,
-				  const struct pooled_value *other, enum sense sense);
+/* ---- series_report.c, for a series with at least one run ---- */
 
-struct series_row {
-	struct message what;
-	enum series_unit unit;
-	enum sense sense;
-	struct pooled_value of[SERIES_VARIANTS_MAX];
-};
+/* The verdicts of the variants, and the table. */
+void run_series_tell_runs(const struct run_series *s, enum lang lang, struct tree *out);
+void run_series_tell_table(const struct run_series *s, enum lang lang, struct tree *out);
+/* What differs, and the verdict. */
+void run_series_tell_result(const struct run_series *s, enum lang lang, struct tree *out);
+/* "WORSE: p99 of writer; undecided: ..." */
+struct message run_series_conclusion(const struct run_series *s, size_t variant);
+struct message series_number(enum series_unit unit, double value);
 
-struct series_rows {
-	struct series_row *at;
-	size_t len;
-};
-struct series_rows run_series_rows(const struct run_series *s);
-void series_rows_release(struct series_rows *all);
-bool run_series_is_worse(const struct run_series *s);
+/* ---- series_chart.c: a dot for each run ---- */
 
-/* series_report.c: verdicts, table, chart and conclusion of a series with at least one run. */
-void run_series_tell(const struct run_series *s, enum lang lang, struct tree *out);
+/* Of the row that differs most, in characters. */
+void run_series_tell_dots(const struct run_series *s, enum lang lang, struct tree *out);
+/* Of the rows that are not 0, as a standalone SVG. False: there is none. */
+bool run_series_draw(const struct run_series *s, enum lang lang, struct strbuf *out);
 
 #endif

@@ -1,4 +1,4 @@
-/* series_report.c - a series as blocks: its variants, one table, one chart, and what differs. */
+/* series_report.c - a series as blocks: its variants, one table, and what differs. */
 #include "report/compare/series.h"
 
 #include "base/mem.h"
@@ -6,43 +6,83 @@
 
 #include <math.h>
 
-enum { SERIES_BAR_CELLS = 40 };
-
 struct series_report {
 	struct report r;
 	const struct run_series *s;
-	struct series_rows rows;
 };
 
-static struct message series_number(enum series_unit unit, double value)
+static struct series_report series_report_of(const struct run_series *s, enum lang lang,
+					     struct tree *out)
 {
-	if ((unit == SERIES_TIME || unit == SERIES_OUTAGE) && value > 0)
+	return (struct series_report){
+		{&s->runs->f, &s->runs->v, lang, DETAIL_FULL, out, true}, s};
+}
+
+struct message series_number(enum series_unit unit, double value)
+{
+	if (unit == SERIES_TIME && value > 0)
 		return message_duration((int64_t)value);
 	return value > 0 && value < 1 ? message_units("%.2f", value)
 				      : message_number((uint64_t)llround(value));
 }
 
-static enum difference series_difference(const struct series_row *row, size_t variant)
+static struct message series_letter(const struct run_series *s, size_t variant)
 {
-	return pooled_difference(row->of, &row->of[variant], row->sense);
+	return message_textf("%c", s->variants[variant].letter);
 }
 
-static struct message series_judgement(const struct series_row *row, size_t variant)
+static struct message series_undecided(size_t more_runs)
 {
-	static const enum msg_id texts[] = {[DIFFERENCE_NONE] = MSG_SERIES_UNJUDGED,
-					    [DIFFERENCE_CAVEAT] = MSG_SERIES_UNJUDGED,
-					    [DIFFERENCE_SAME] = MSG_SERIES_EQUAL,
-					    [DIFFERENCE_WITHIN] = MSG_SERIES_WITHIN,
-					    [DIFFERENCE_CHANCE] = MSG_SERIES_UNCLEAR,
-					    [DIFFERENCE_OTHER] = MSG_SERIES_UNCLEAR,
-					    [DIFFERENCE_BETTER] = MSG_SERIES_BETTER,
-					    [DIFFERENCE_WORSE] = MSG_SERIES_WORSE};
+	return more_runs ? MESSAGE(SERIES_UNDECIDED_UNTIL, more_runs)
+			 : MESSAGE_PLAIN(SERIES_UNDECIDED);
+}
 
-	if (row->of[variant].mean.caveat)
-		return MESSAGE(SERIES_CAVEAT,
-			       message_recorded(row->of[variant].mean.caveat));
-	return variant ? message_make(texts[series_difference(row, variant)], NULL)
-		       : message_text("");
+static struct message series_answer(const struct run_series *s,
+				    const struct series_row *row, size_t variant)
+{
+	const struct pooled_value *a = row->of, *b = &row->of[variant];
+	struct message word = message_make(
+		b->difference == DIFFERENCE_BETTER ? MSG_SERIES_BETTER : MSG_SERIES_WORSE,
+		NULL);
+	struct message by = series_number(row->unit, fabs(b->mean - a->mean));
+
+	if (b->difference >= DIFFERENCE_BETTER)
+		return row->unit == SERIES_DAMAGE
+			       ? word
+			       : MESSAGE_OF(a->unended || b->unended
+						    ? MSG_SERIES_BY_AT_LEAST
+						    : MSG_SERIES_BY,
+					    word, by);
+	if (b->difference == DIFFERENCE_WITHIN)
+		return row->unit == SERIES_DAMAGE
+			       ? MESSAGE(SERIES_SHARE_APART,
+					 (uint64_t)ceil(100 * b->bound))
+			       : MESSAGE(SERIES_APART,
+					 series_number(row->unit, b->bound));
+	if (b->difference == DIFFERENCE_SAME)
+		return b->hits ? MESSAGE_NONE : MESSAGE_PLAIN(SERIES_EQUAL);
+	return b->difference == DIFFERENCE_CHANCE
+		       ? series_undecided(series_runs_to_decide(&s->rows, row, variant))
+		       : MESSAGE_PLAIN(SERIES_UNJUDGED);
+}
+
+/* What qualifies the value, and the answer. */
+static struct message series_judgement(const struct run_series *s,
+				       const struct series_row *row, size_t variant)
+{
+	const struct pooled_value *p = &row->of[variant];
+	struct message m = MESSAGE_NONE, answer = MESSAGE_NONE;
+
+	if (p->unended || (row->unit == SERIES_DAMAGE && p->hits))
+		m = p->unended ? MESSAGE(SERIES_UNENDED, p->unended, p->n)
+			       : MESSAGE(SERIES_IN_RUNS, p->hits, p->n);
+	if (p->caveat)
+		answer = MESSAGE(SERIES_CAVEAT, message_recorded(p->caveat));
+	else if (variant)
+		answer = series_answer(s, row, variant);
+	if (answer.en)
+		message_append(&m, "; ", answer);
+	return m.en ? m : message_text("");
 }
 
 static struct message series_passes(const struct loaded_run *runs, size_t len)
@@ -78,26 +118,29 @@ static void series_tell_variants(const struct series_report *t)
 		sentences_add(
 			&all, SENTENCE_BAD,
 			MESSAGE(SERIES_UNFINISHED, message_of_names(&t->s->unfinished)));
+	if (t->s->missing_shards.len)
+		sentences_add(&all, SENTENCE_BAD,
+			      MESSAGE(SERIES_SHARDS_MISSING,
+				      message_of_names(&t->s->missing_shards)));
 	report_add(&t->r, all, STYLE_WARNING);
 }
 
-static double series_row_most(const struct series_report *t, const struct series_row *row)
+static struct message series_mean(const struct series_row *row,
+				  const struct pooled_value *p)
 {
-	double most = 0;
+	struct message mean = series_number(row->unit, p->mean);
 
-	for (size_t i = 0; i < t->s->n_variants; i++)
-		most = fmax(most, row->of[i].most);
-	return most;
+	return p->unended ? MESSAGE(SERIES_AT_LEAST, mean) : mean;
 }
 
 /* A row that is certainly 0 in every run takes one line. */
 static void series_add_cells(const struct series_report *t, const struct series_row *row,
 			     struct table *table)
 {
-	bool is_zero = !(series_row_most(t, row) > 0);
+	bool is_zero = true;
 
 	for (size_t i = 0; i < t->s->n_variants; i++)
-		is_zero &= row->of[i].n && !row->of[i].mean.caveat;
+		is_zero &= row->of[i].n && !row->of[i].hits && !row->of[i].caveat;
 	for (size_t i = 0; i < (is_zero ? 1 : t->s->n_variants); i++) {
 		const struct pooled_value *p = &row->of[i];
 
@@ -106,20 +149,20 @@ static void series_add_cells(const struct series_report *t, const struct series_
 				is_zero ? MESSAGE_PLAIN(SERIES_ALL)
 					: message_textf("%c", t->s->variants[i].letter));
 		report_add_cell(&t->r, table,
-				p->n ? series_number(row->unit, p->mean.at)
-				     : message_text("-"));
+				p->n ? series_mean(row, p) : message_text("-"));
 		report_add_cell(&t->r, table,
 				p->most > p->least
 					? MESSAGE(SERIES_FROM_TO,
 						  series_number(row->unit, p->least),
 						  series_number(row->unit, p->most))
 					: message_text(""));
-		report_add_cell(&t->r, table, series_judgement(row, i));
+		report_add_cell(&t->r, table, series_judgement(t->s, row, i));
 	}
 }
 
-static void series_tell_table(const struct series_report *t)
+void run_series_tell_table(const struct run_series *s, enum lang lang, struct tree *out)
 {
+	struct series_report report = series_report_of(s, lang, out), *t = &report;
 	struct table table = {.align = "llrll"};
 
 	TABLE_TITLES(&t->r, &table, MSG_SERIES_VALUE, MSG_SERIES_VARIANT, MSG_SERIES_MEAN,
@@ -129,86 +172,88 @@ static void series_tell_table(const struct series_report *t)
 				? MESSAGE(SERIES_AGAINST,
 					  message_textf("%c", t->s->variants->letter))
 				: message_text(""));
-	for (size_t i = 0; i < t->rows.len; i++)
-		if (t->rows.at[i].what.id != MSG_SERIES_VERDICT)
-			series_add_cells(t, &t->rows.at[i], &table);
+	for (size_t i = 0; i < s->rows.len; i++)
+		if (s->rows.at[i].what.id != MSG_SERIES_VERDICT)
+			series_add_cells(t, &s->rows.at[i], &table);
 	(void)tree_add_table(t->r.tree, &table);
 }
 
-static bool series_row_differs(const struct series_report *t,
-			       const struct series_row *row)
+/* Such damage has a sentence of its own, unless the test has decided. */
+static bool series_says_one_sided(const struct series_row *row, size_t variant)
 {
-	for (size_t i = 1; i < t->s->n_variants; i++)
-		if (series_difference(row, i) >= DIFFERENCE_BETTER)
-			return true;
-	return false;
+	return series_damage_is_one_sided(row, variant) &&
+	       row->of[variant].difference < DIFFERENCE_BETTER;
 }
 
-/* The first one that differs, or else the first one that is not 0; NULL: all are. */
-static const struct series_row *series_charted_row(const struct series_report *t)
+static void series_add_one_sided(struct message *m, const struct run_series *s,
+				 size_t variant)
 {
-	const struct series_row *first = NULL;
+	for (const struct series_row *row = s->rows.at; row < s->rows.at + s->rows.len;
+	     row++) {
+		size_t side = row->of->hits ? 0 : variant;
 
-	for (size_t i = 0; i < t->rows.len; i++) {
-		const struct series_row *row = &t->rows.at[i];
-
-		if (row->what.id == MSG_SERIES_VERDICT || !(series_row_most(t, row) > 0))
-			continue;
-		if (series_row_differs(t, row))
-			return row;
-		first = first ? first : row;
+		if (series_says_one_sided(row, variant))
+			message_append(m, "; ",
+				       MESSAGE(SERIES_ONLY_IN,
+					       row->what.id == MSG_SERIES_VERDICT
+						       ? MESSAGE_PLAIN(SERIES_FAILED)
+						       : row->what,
+					       series_letter(s, side),
+					       MESSAGE(SERIES_IN_RUNS, row->of[side].hits,
+						       row->of[side].n)));
 	}
-	return first;
 }
 
-static void series_tell_chart(const struct series_report *t, const struct series_row *row)
-{
-	double cell = series_row_most(t, row) / (double)SERIES_BAR_CELLS;
-	struct strbuf lines = STRBUF_INIT;
-
-	tree_add_heading(t->r.tree, 2, message_in(&row->what, t->r.lang),
-			 phrase_template(MSG_SERIES_LEGEND, t->r.lang));
-	for (size_t i = 0; i < t->s->n_variants; i++) {
-		const struct pooled_value *p = &row->of[i];
-		struct message mean = p->n ? series_number(row->unit, p->mean.at)
-					   : message_text("-");
-
-		strbuf_addf(&lines, "%c |", t->s->variants[i].letter);
-		for (int k = 0; k < SERIES_BAR_CELLS && k * cell < p->most; k++)
-			strbuf_addstr(&lines, k * cell < p->least ? "█" : "░");
-		strbuf_addf(&lines, " %s\n", message_in(&mean, t->r.lang));
-	}
-	(void)tree_add(t->r.tree, BLOCK_CODE, "%s", strbuf_text(&lines));
-	strbuf_release(&lines);
-}
-
-/* "better: lost, verdict", or none. */
-static struct message series_rows_with(const struct series_report *t, size_t variant,
-				       enum difference d, enum msg_id word)
+/* "better: lost, verdict" */
+static void series_add_rows_with(struct message *m, const struct run_series *s,
+				 size_t variant, enum difference d, struct message word)
 {
 	struct message names = MESSAGE_NONE;
 
-	for (size_t i = 0; i < t->rows.len; i++)
-		if (series_difference(&t->rows.at[i], variant) == d)
-			message_append(&names, ", ", t->rows.at[i].what);
-	return names.en ? MESSAGE(APP_CLIENT, message_make(word, NULL), names) : names;
+	for (const struct series_row *row = s->rows.at; row < s->rows.at + s->rows.len;
+	     row++)
+		if (row->of[variant].difference == d &&
+		    !series_says_one_sided(row, variant))
+			message_append(&names, ", ", row->what);
+	if (names.en)
+		message_append(m, "; ", MESSAGE(APP_CLIENT, word, names));
 }
 
-static struct message series_conclusion(const struct series_report *t, size_t variant)
+struct message run_series_conclusion(const struct run_series *s, size_t variant)
 {
-	struct message m, worse, unjudged;
+	struct message m = MESSAGE_NONE;
 
-	if (t->s->variants->len < 2 || t->s->variants[variant].len < 2)
-		return MESSAGE_PLAIN(SERIES_ONE_RUN);
-	m = series_rows_with(t, variant, DIFFERENCE_BETTER, MSG_SERIES_BETTER);
-	worse = series_rows_with(t, variant, DIFFERENCE_WORSE, MSG_SERIES_WORSE);
-	unjudged = series_rows_with(t, variant, DIFFERENCE_CAVEAT, MSG_SERIES_UNJUDGED);
-	if (worse.en || !m.en)
-		message_append(&m, "; ",
-			       worse.en ? worse : MESSAGE_PLAIN(SERIES_NO_DIFFERENCE));
-	if (unjudged.en)
-		message_append(&m, "; ", unjudged);
-	return m;
+	series_add_rows_with(&m, s, variant, DIFFERENCE_BETTER,
+			     MESSAGE_PLAIN(SERIES_BETTER));
+	series_add_rows_with(&m, s, variant, DIFFERENCE_WORSE,
+			     MESSAGE_PLAIN(SERIES_WORSE));
+	series_add_one_sided(&m, s, variant);
+	if (s->variants->len < 2 || s->variants[variant].len < 2) {
+		message_append(&m, "; ", MESSAGE_PLAIN(SERIES_ONE_RUN));
+		return m;
+	}
+	series_add_rows_with(&m, s, variant, DIFFERENCE_CHANCE, series_undecided(0));
+	series_add_rows_with(&m, s, variant, DIFFERENCE_CAVEAT,
+			     MESSAGE_PLAIN(SERIES_UNJUDGED));
+	return m.en ? m : MESSAGE_PLAIN(SERIES_NO_DIFFERENCE);
+}
+
+/* Values of --set that a run could not prove. */
+static void series_list_unproven(const struct run *run, struct text_list *out)
+{
+	const struct plan *p = &run->header.plan;
+
+	for (const struct override *o = p->overrides.items;
+	     o < p->overrides.items + p->overrides.len; o++)
+		if (override_is_only_passed(o) && (size_t)o->origin < p->sets.len)
+			text_list_add_once(out, p->sets.items[o->origin]);
+	for (size_t i = 0; i < run->timeline.len; i++) {
+		const struct fact *fact = &run->timeline.at[i].fact;
+
+		if (fact_id(fact) == FACT_SET_UNPROVEN ||
+		    fact_id(fact) == FACT_SET_OVERRIDDEN)
+			text_list_add_once(out, fact_value(fact, "setting"));
+	}
 }
 
 /* A series passes within the boundaries of its runs. Each one is named once. */
@@ -248,19 +293,28 @@ static struct message series_outcome(const struct run_series *s)
 				      : MESSAGE_OF(answers[role], setting);
 }
 
-static void series_tell_result(const struct series_report *t)
+void run_series_tell_result(const struct run_series *s, enum lang lang, struct tree *out)
 {
+	struct series_report report = series_report_of(s, lang, out), *t = &report;
+	struct text_list unproven = {0};
 	struct sentences all = {0};
 	enum verdict v = run_series_verdict(t->s);
 	struct message result = series_outcome(t->s);
 	struct message boundary = v == VERDICT_PASS ? series_boundary(t->s)
 						    : MESSAGE_NONE;
 
+	tree_add_heading(out, 2, phrase_template(MSG_SERIES_RESULT, lang), NULL);
 	for (size_t i = 1; i < t->s->n_variants; i++)
 		sentences_add(&all, 0,
 			      MESSAGE(SERIES_COMPARED, t->s->variants[i].label,
 				      message_textf("%c", t->s->variants->letter),
-				      series_conclusion(t, i)));
+				      run_series_conclusion(s, i)));
+	for (size_t i = 0; i < s->len; i++)
+		series_list_unproven(&s->runs[i].run, &unproven);
+	if (unproven.len)
+		sentences_add(&all, SENTENCE_BAD,
+			      MESSAGE(SERIES_UNPROVEN, message_of_names(&unproven)));
+	text_list_release(&unproven);
 	report_add(&t->r, all, STYLE_NONE);
 	if (boundary.en)
 		message_append(&result, "; ", boundary);
@@ -268,21 +322,12 @@ static void series_tell_result(const struct series_report *t)
 			     verdict_style(v));
 }
 
-void run_series_tell(const struct run_series *s, enum lang lang, struct tree *out)
+void run_series_tell_runs(const struct run_series *s, enum lang lang, struct tree *out)
 {
-	struct series_report t = {
-		{&s->runs->f, &s->runs->v, lang, DETAIL_FULL, out, true},
-		s,
-		run_series_rows(s)};
-	const struct series_row *charted = series_charted_row(&t);
+	struct series_report t = series_report_of(s, lang, out);
 
 	tree_add_heading(out, 2, phrase_template(MSG_SERIES_VARIANTS, lang), NULL);
 	series_tell_variants(&t);
 	tree_add_heading(out, 2, phrase_template(MSG_SERIES_MEASURED, lang), NULL);
-	series_tell_table(&t);
-	if (charted)
-		series_tell_chart(&t, charted);
-	tree_add_heading(out, 2, phrase_template(MSG_SERIES_RESULT, lang), NULL);
-	series_tell_result(&t);
-	series_rows_release(&t.rows);
+	run_series_tell_table(s, lang, out);
 }

@@ -25,11 +25,11 @@ static const char *const meanings[] = {
 	[DIFFERENCE_SAME] = "the values are equal",
 	[DIFFERENCE_WITHIN] = "the difference is not larger than the error bars",
 	[DIFFERENCE_CHANCE] =
-		"the value has no error bar, so the difference may be random",
+		"repeated runs can differ by this much, so it may be chance",
 	[DIFFERENCE_OTHER] =
 		"the difference is larger than the error bars, but neither value is better",
-	[DIFFERENCE_BETTER] = "better than in A by more than the error bars",
-	[DIFFERENCE_WORSE] = "worse than in A by more than the error bars",
+	[DIFFERENCE_BETTER] = "better than in A beyond the error bars and the tolerance",
+	[DIFFERENCE_WORSE] = "worse than in A beyond the error bars and the tolerance",
 };
 
 static void compare_print_runs(const struct compare_output *p)
@@ -412,7 +412,8 @@ static void conclusion(const struct compare_output *p)
 		compare_print_cpu_pressure(p, i);
 	(void)tree_add(
 		p->tree, BLOCK_PARAGRAPH,
-		"Error bars show the measurement error of each run. They do not show how much repeated runs differ from each other; for this, compare more runs.");
+		"Error bars show the measurement error of each run. Repeated runs differ by more, so a difference counts from %.0f %% on; `--vary` can prove a smaller one.",
+		100 * p->c->tolerance);
 }
 
 void compare_text(const struct comparison *c, int columns, bool colour,

@@ -33,11 +33,10 @@ static int write_fresh(const struct report_request *t, enum medium medium,
 		       struct tree *tree, struct err *e)
 {
 	struct figure_shelf shelf = {medium, t->file, 0, e};
+	size_t n_runs = t->series ? 1 : t->len;
 
 	tree->styles_messages = true;
-	if (t->write_body)
-		t->write_body(t, tree);
-	for (size_t i = 0; shelf.rc == 0 && !t->write_body && i < t->len; i++) {
+	for (size_t i = 0; shelf.rc == 0 && i < n_runs; i++) {
 		struct writer w = {.loaded = &t->runs[i],
 				   .f = &t->runs[i].f,
 				   .plan = &t->runs[i].f.run->header.plan,
@@ -45,11 +44,14 @@ static int write_fresh(const struct report_request *t, enum medium medium,
 				   .is_verbose = t->is_verbose,
 				   .is_printed = medium == MEDIUM_PAPER,
 				   .run = i,
-				   .n_runs = t->len,
+				   .n_runs = n_runs,
 				   .figures = &shelf,
 				   .tree = tree};
 
-		write_run(&w);
+		if (t->series)
+			write_series(&w, t->series);
+		else
+			write_run(&w);
 		writer_end(&w);
 	}
 	return shelf.rc;

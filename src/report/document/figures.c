@@ -83,20 +83,33 @@ struct message figure_of_timeline(struct writer *w)
 }
 
 /* Without a program that makes a PNG, Word gets the SVG, which it shows since its version of 2016. */
+static void figure_add_svg(struct writer *w, size_t step, const struct strbuf *svg,
+			   struct message text)
+{
+	struct strbuf png = STRBUF_INIT;
+	struct err ignored = {0};
+	bool is_png = w->figures->medium == MEDIUM_WORD &&
+		      cluster_picture_png(svg, &png, &ignored) == 0;
+
+	figure_add(w, step, is_png ? PICTURE_PNG : PICTURE_SVG, is_png ? &png : svg,
+		   text);
+	strbuf_release(&png);
+}
+
 bool figure_of_cluster(struct writer *w, struct picture_moment m, size_t step)
 {
-	struct strbuf svg = STRBUF_INIT, png = STRBUF_INIT;
-	struct err ignored = {0};
-	bool is_png;
+	struct strbuf svg = STRBUF_INIT;
 
 	if (!figures_have_place(w->figures))
 		return false;
 	cluster_picture_svg(w->f, m, w->lang, &svg);
-	is_png = w->figures->medium == MEDIUM_WORD &&
-		 cluster_picture_png(&svg, &png, &ignored) == 0;
-	figure_add(w, step, is_png ? PICTURE_PNG : PICTURE_SVG, is_png ? &png : &svg,
-		   cluster_picture_summary(w->f, m));
-	strbuf_release(&png);
+	figure_add_svg(w, step, &svg, cluster_picture_summary(w->f, m));
 	strbuf_release(&svg);
 	return true;
+}
+
+void figure_of_series(struct writer *w, const struct strbuf *svg)
+{
+	if (figures_have_place(w->figures))
+		figure_add_svg(w, 0, svg, MESSAGE_PLAIN(SERIES_CHART));
 }

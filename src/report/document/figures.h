@@ -27,4 +27,7 @@ struct message figure_of_timeline(struct writer *w);
 /* Adds the cluster of a step, whose number is from 1. False: the document has no place for it. */
 bool figure_of_cluster(struct writer *w, struct picture_moment m, size_t step);
 
+/* Adds the chart of a series, in the place of the timeline. */
+void figure_of_series(struct writer *w, const struct strbuf *svg);
+
 #endif

@@ -55,6 +55,9 @@ void write_char_timeline(struct writer *w, struct message why);
 void write_printable(const struct report_request *t, const struct tree *tree,
 		     struct strbuf *out);
 
+/* series_document.c: the whole document of a series. `w` has its first run. */
+void write_series(struct writer *w, const struct run_series *s);
+
 /* ---- what --verbose adds ---- */
 
 /* method.c */

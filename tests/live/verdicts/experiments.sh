@@ -19,7 +19,7 @@ verdicts_are() { [ "$(jq -r .verdict "$work/$name"/*/results.json | xargs)" = "$
 durability() {
 	series --vary acks=1,all --vary min.insync.replicas=1,2
 	check "only both settings together keep the records" verdicts_are "fail fail fail fail fail fail pass pass"
-	check "which costs time" says 'D acks=all min.insync.replicas=2 against A: better: verdict.*WORSE: '
+	check "which costs time" says 'D acks=all min.insync.replicas=2 against A: .*WORSE: .*lost .* only with A'
 }
 
 # role SETTING : the shipped scenario of $name, as a user runs it
@@ -38,7 +38,7 @@ rebalance() {
 
 unclean() {
 	role unclean.leader.election.enable=true
-	check "it loses records" says 'better: verdict.*WORSE: .*lost'
+	check "it loses records" says 'failed only with A.*lost .* only with B'
 }
 
 versions() {
@@ -50,7 +50,7 @@ versions() {
 
 itself() {
 	series --vary acks=all,all
-	check "a variant does not differ from itself" says 'against A: no difference'
+	check "a variant does not differ from itself" test -z "$(grep -E 'better|WORSE' "$work/$name.out")"
 }
 
 parts=${PARTS:-durability,rebalance,unclean,versions,itself}

@@ -23,8 +23,9 @@ check "from FAIL to PASS is no regression" regresses shop-fails shop-passes 0
 check "from PASS to FAIL is one" regresses shop-passes shop-fails 1
 unpack guide-crash
 unpack guide-crash-tuned
-check "a p99 that a shorter outage lowered is better" grep -q '^p99 .* better$' <(
-	"$KCHAOS" compare "$work/guide-crash" "$work/guide-crash-tuned" | awk -v RS= '/^whole run, produce/')
+check "an outage of 12.7 s instead of 8.3 s may be chance" regresses guide-crash-tuned guide-crash 0
+check "a p99 that a shorter outage lowered is better by a stricter tolerance" grep -q '^p99 .* better$' <(
+	"$KCHAOS" compare --tolerance 20% "$work/guide-crash" "$work/guide-crash-tuned" | awk -v RS= '/^whole run, produce/')
 check "only the phases in which the controller changed have a fail-over" compared \
 	'[p for p in numbers if "fail-over of the controller" in numbers[p]] == [
 		"whole run", "orderly restart", "a coordinator dies", "no majority"]'

@@ -2,6 +2,8 @@
 #include "hunt/hunted_scenario.h"
 
 #include "base/file.h"
+#include "base/mem.h"
+#include "base/str.h"
 #include "hunt/aims.h"
 #include "hunt/search.h"
 #include "kept_run.h"
@@ -113,8 +115,50 @@ LOOP_TEST(each_schedule_of_an_hour_is_valid, ARRAY_LEN(kept))
 	free(valid_text(&(struct hunt_schedule){0}));
 	hunt_search(&search, &space,
 		    &(struct hunt_ops){validating_run, validating_now, NULL, 0}, 1,
-		    NS_PER_HOUR);
+		    (struct shard){0}, NS_PER_HOUR);
 	ck_assert_int_gt(now_ns, NS_PER_HOUR / 2);
+}
+
+#define FRAME_NS (30 * NS_PER_S)
+
+static struct hunt_outcome duplicating_run(UNUSED void *arg,
+					   const struct hunt_schedule *s,
+					   UNUSED const char *purpose)
+{
+	struct hunt_outcome o = {.result = HUNT_HELD};
+
+	now_ns += FRAME_NS + schedule_cost_ns(&space, s);
+	for (size_t i = 0; i < s->len; i++) {
+		const struct hunt_aim *a = &space.aims[s->episodes[i].faults->aim];
+
+		o.was_injected[i] = true;
+		if (strcmp(a->what, "responses lost") == 0 &&
+		    str_starts(a->target, "leader"))
+			o.result = HUNT_FAILED;
+	}
+	return o;
+}
+
+TEST(the_textbook_duplicate_is_found_within_three_minutes)
+{
+	static struct hunt_search search;
+	struct plan *p = &run.run.header.plan;
+
+	open_hunted("acks1-loss", NULL);
+	for (size_t i = 0; i < p->n_expects; i++) {
+		free(p->expects[i].kind);
+		p->expects[i].kind = xstrdup("duplicated");
+	}
+	hunt_space_release(&space);
+	hunt_space_find(&space, doc.root, &run.f);
+	for (uint64_t seed = 0; seed < 100; seed++) {
+		now_ns = FRAME_NS;
+		hunt_search(&search, &space,
+			    &(struct hunt_ops){duplicating_run, validating_now, NULL,
+					       FRAME_NS},
+			    seed, (struct shard){0}, 180 * NS_PER_S);
+		ck_assert_int_eq(search.outcome.result, HUNT_FAILED);
+	}
 }
 
 LOOP_TEST(lengths_lie_around_the_timeouts_and_the_isr_is_emptied_with_a_quorum, 2)

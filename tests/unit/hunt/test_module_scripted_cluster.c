@@ -26,7 +26,7 @@ static struct scripted {
 	unsigned impossible;
 	bool hides_episode, injects_nothing;
 	enum hunt_result otherwise;
-	size_t runs, stops_at;
+	size_t runs, fresh_runs, stops_at;
 	int64_t now_ns;
 	struct rng rng;
 } cluster;
@@ -99,6 +99,7 @@ static struct hunt_outcome scripted_run(UNUSED void *arg, const struct hunt_sche
 				   : cluster.percent;
 
 	ck_assert(!(s->dropped & WRITER));
+	cluster.fresh_runs += s->needs_fresh_cluster;
 	cluster.now_ns += S(20) + schedule_cost_ns(&space, s);
 	for (size_t i = 0; i < s->len; i++) {
 		o.was_left_out[i] = episode_is_impossible(&s->episodes[i]);
@@ -171,10 +172,10 @@ static void shrink_one_fault(int64_t for_ns)
 LOOP_TEST(a_search_covers_each_aim_within_its_time, SEEDS)
 {
 	script(no_bug, 0, _i);
-	hunt_search(&search, &space, &ops, (uint64_t)_i, MINUTES(20));
+	hunt_search(&search, &space, &ops, (uint64_t)_i, (struct shard){0}, MINUTES(20));
 	ck_assert_int_eq(search.outcome.result, HUNT_HELD);
 	ck_assert(cluster.now_ns > MINUTES(19) && cluster.now_ns <= MINUTES(20));
-	ck_assert_uint_gt(search.coverage.episodes, 4 * cluster.runs);
+	ck_assert_uint_gt(search.coverage.episodes, 3 * cluster.runs);
 	ck_assert_uint_gt(4 * search.coverage.overlapping, search.coverage.episodes);
 	for (size_t i = 0; i < AIMS; i++)
 		ck_assert_int_eq(search.coverage.aims[i].longest_ns, S(15));
@@ -183,7 +184,7 @@ LOOP_TEST(a_search_covers_each_aim_within_its_time, SEEDS)
 LOOP_TEST(two_faults_that_must_overlap_are_found_and_both_kept, SEEDS)
 {
 	script(bug_of_two_faults, 100, _i);
-	hunt_search(&search, &space, &ops, (uint64_t)_i, MINUTES(20));
+	hunt_search(&search, &space, &ops, (uint64_t)_i, (struct shard){0}, MINUTES(20));
 	ck_assert_int_eq(search.outcome.result, HUNT_FAILED);
 	example = (struct hunt_example){.schedule = search.schedule,
 					.outcome = search.outcome};
@@ -197,7 +198,7 @@ LOOP_TEST(what_was_not_injected_or_not_decided_is_not_covered, 2)
 	script(no_bug, 0, 0);
 	cluster.injects_nothing = _i;
 	cluster.otherwise = _i ? HUNT_HELD : HUNT_UNDECIDED;
-	hunt_search(&search, &space, &ops, 1, MINUTES(5));
+	hunt_search(&search, &space, &ops, 1, (struct shard){0}, MINUTES(5));
 	ck_assert_uint_eq(search.coverage.episodes, 0);
 	ck_assert_uint_gt(search.coverage.undecided, 0);
 }
@@ -306,11 +307,52 @@ TEST(a_fault_that_hit_a_role_by_chance_is_aimed_at_it)
 	ck_assert_uint_eq(example.failures, SHRINK_REPEATS);
 }
 
+/* The leader's fault does the damage in four runs of five, when its node has the other role, too. */
+static int bug_of_a_second_role(const struct hunt_schedule *s)
+{
+	return episode_with(s, LEADER, 0) >= 0 && cluster.runs % 5
+		       ? 0
+		       : episode_with(s, 1, 0);
+}
+
+TEST(a_role_that_always_fails_is_preferred_to_one_that_mostly_does)
+{
+	script(bug_of_a_second_role, 100, 1);
+	space.droppable = 0;
+	space.aims[1].workloads = WRITER;
+	shrink_one_fault(S(7));
+	ck_assert_uint_eq(example.schedule.episodes->faults->aim, 1);
+	ck_assert_uint_eq(example.failures, SHRINK_REPEATS);
+}
+
+TEST(only_the_last_repeats_start_a_cluster)
+{
+	script(bug_of_one_fault, 100, 0);
+	shrink_long_schedule(15);
+	ck_assert_uint_eq(cluster.fresh_runs, SHRINK_FRESH_REPEATS);
+	ck_assert(!example.schedule.needs_fresh_cluster);
+}
+
+LOOP_TEST(shards_with_different_seeds_divide_the_short_faults, SEEDS)
+{
+	size_t times[AIMS] = {0};
+
+	for (size_t number = 1; number <= 3; number++) {
+		script(no_bug, 0, _i);
+		hunt_search(&search, &space, &ops, (uint64_t)_i * 7 + number * 5,
+			    (struct shard){number, 3}, MINUTES(5));
+		for (size_t i = 0; i < AIMS; i++)
+			times[i] += search.coverage.aims[i].times;
+	}
+	for (size_t i = 0; i < AIMS; i++)
+		ck_assert_uint_gt(times[i], 0);
+}
+
 LOOP_TEST(a_fault_that_is_not_possible_is_given_up_and_the_others_are_covered, SEEDS)
 {
 	script(no_bug, 0, _i);
 	cluster.impossible = 1U << FOLLOWERS | 1U << LEADER;
-	hunt_search(&search, &space, &ops, (uint64_t)_i, MINUTES(60));
+	hunt_search(&search, &space, &ops, (uint64_t)_i, (struct shard){0}, MINUTES(60));
 	ck_assert_uint_le(search.coverage.left_out, 8);
 	ck_assert_uint_eq(search.coverage.undecided, 0);
 	for (size_t i = 0; i < AIMS; i++)
@@ -322,7 +364,7 @@ TEST(a_search_ends_when_no_fault_is_possible)
 {
 	script(no_bug, 0, 0);
 	cluster.impossible = ~0U;
-	hunt_search(&search, &space, &ops, 1, MINUTES(600));
+	hunt_search(&search, &space, &ops, 1, (struct shard){0}, MINUTES(600));
 	ck_assert_uint_eq(search.coverage.episodes, 0);
 	ck_assert_uint_le(cluster.runs, 6);
 }

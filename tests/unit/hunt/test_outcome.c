@@ -2,6 +2,7 @@
 #include "hunt/outcome.h"
 
 #include "base/file.h"
+#include "base/mem.h"
 #include "hunt/hunted_scenario.h"
 #include "kept_run.h"
 #include "scenario/scenario.h"
@@ -134,6 +135,32 @@ TEST(damage_that_the_scenario_allows_is_a_warning)
 		"run 5, api: retried in a new producer epoch, which idempotence does not cover: 3 records were duplicated");
 	text_list_release(&warnings);
 	loaded_run_close(&shop);
+}
+
+TEST(a_loss_that_the_scenario_does_not_forbid_is_a_warning)
+{
+	struct text_list warnings = {0};
+	struct loaded_run losing;
+
+	kept_open(&losing, "acks1-loss");
+	hunt_list_warnings(&losing.f, 2, &warnings);
+	ck_assert_uint_eq(warnings.len, 1);
+	ck_assert_ptr_nonnull(
+		strstr(warnings.items[0], "acknowledged records were lost"));
+	text_list_release(&warnings);
+	loaded_run_close(&losing);
+}
+
+TEST(the_episode_with_most_of_the_damage_is_the_suspect)
+{
+	struct damaged_records more = run.f.damaged.at[0];
+	int64_t at_ns = run.f.phases[PHASE_OF_THIRD].begin_ns;
+
+	more.kind = ANOMALY_ABORTED_READ;
+	more.count = 1000;
+	more.when = (struct span){at_ns, at_ns + NS_PER_S};
+	*GROW(run.f.damaged.at, run.f.damaged.len) = more;
+	ck_assert_int_eq(outcome().episode, 2);
 }
 
 /* An action failed, which decides the verdict of that run. Later, the reader got no record until the end. */

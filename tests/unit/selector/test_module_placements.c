@@ -414,7 +414,7 @@ LOOP_TEST(each_episode_of_a_long_hunt, ARRAY_LEN(shapes))
 	ck_assert_int_eq(scenario_read_tree(&h.doc, "x.yaml", text, &d), 0);
 	hunt_space_find(&h.space, h.doc.root, &(struct findings){.run = &run});
 	hunt_search(&search, &h.space, &(struct hunt_ops){play_schedule, hunt_now, &h, 0},
-		    1, 8 * NS_PER_HOUR);
+		    1, (struct shard){0}, 8 * NS_PER_HOUR);
 	ck_assert_uint_gt(h.played.len, 5);
 	text_list_release(&h.played);
 	hunt_space_release(&h.space);

@@ -41,7 +41,7 @@ static void make(struct comparison *c)
 {
 	runs[0] = report_kit_told(&a);
 	runs[1] = report_kit_told(&b);
-	compare_make(c, runs, 2);
+	compare_make(c, runs, 2, 0);
 }
 
 static const struct compared *row_of(const struct comparison *c, const char *title,

@@ -1,0 +1,43 @@
+#!/bin/bash
+# `compare` of series that are put together from kept runs.
+# shellcheck source=tests/replay/lib/kept_lib.sh
+. "$(dirname "$0")/../lib/kept_lib.sh"
+
+for run in shop-fails shop-passes live-causes-near-limit; do unpack $run; done
+cd "$work" || exit 3
+
+# place FOLDER/RUN=KEPT... : each copy gets an id of its own
+place() {
+	local one
+	for one; do
+		mkdir -p "${one%/*}"
+		cp -R "${one#*=}" "${one%=*}"
+		jq ".run_id = $((++ids))" "${one#*=}/run.json" >"${one%=*}/run.json"
+	done
+}
+ids=0
+# compares EXIT_CODE PATTERN FOLDER...
+compares() {
+	"$KCHAOS" compare --fail-on-regression "${@:3}" >out 2>&1
+	[ $? = "$1" ] && grep -qE -- "$2" <(tr -s ' \n' ' ' <out) && return
+	cat out
+	return 1
+}
+
+place whole/{A1,A2,A3,B2}=shop-passes whole/{B1,B3}=shop-fails
+check "a loss in two of three runs is said, and fails a pipeline" compares 1 'lost .* only with B, in 2 of 3 runs' whole
+check "the runs that would decide are counted" compares 1 'in 2 of 3 runs; undecided; needs about [0-9]+ more runs each' whole
+
+place first/{A1,A3}=shop-passes first/{B1,B3}=shop-fails second/{A2,B2}=shop-passes
+echo 1/2 >first/shard
+echo 2/2 >second/shard
+check "two shards give the table of one series" cmp <("$KCHAOS" compare whole) <("$KCHAOS" compare second first)
+check "a missing shard leaves a pipeline undecided" compares 4 'shards that are not here: 1/2' second
+check "a folder counts once" compares 2 'the same run' first first
+place other/{A1,B1}=live-causes-near-limit
+check "another series is not joined" compares 2 'different scenarios' whole other
+check "nor a single run" compares 2 'name only series' whole shop-fails
+
+place fixed/{A1,A2,A3,A4,A5,A6}=shop-fails fixed/{B1,B2,B3,B4,B5,B6}=shop-passes
+check "six runs of each decide" compares 0 'better: verdict, lost' fixed
+exit $bad
