@@ -7,6 +7,7 @@
 #include "model/kafka/image_maker.h"
 
 #include <inttypes.h>
+#include <math.h>
 
 static void fix_candidates_add(struct fix_candidates *all, const struct text_list *sets)
 {
@@ -171,10 +172,15 @@ char *fix_advised_cost(const struct fix_candidates *all, size_t candidate)
 	return text.len ? strbuf_detach(&text) : NULL;
 }
 
-/* Each further candidate is a further chance of an accident, so it needs more evidence. Three against three are exactly at the limit. */
+/* Each further candidate and each further round is a chance of an accident, so it needs more evidence. The weights keep the sum of
+ * these chances below the level in simulations. Three runs against three are exactly at the limit. */
 bool fix_is_proven(struct proportion controls, size_t passes, size_t tried)
 {
-	return fisher_p_rarer(controls, (struct proportion){0, passes}) * (double)tried <=
+	enum { LEAST_ROUNDS = 3 };
+	double weight = (double)(tried * (tried + 1)) / 2 *
+			sqrt(fmax((double)passes / LEAST_ROUNDS, 1));
+
+	return fisher_p_rarer(controls, (struct proportion){0, passes}) * weight <=
 	       SIGNIFICANCE * (1 + 1e-9);
 }
 

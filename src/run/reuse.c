@@ -28,8 +28,9 @@ static bool action_leaves_trace(const struct action_plan *a)
 {
 	for (size_t i = 0; action_traits(a->kind) & ACTION_RESTARTS && i < a->params.len;
 	     i++)
-		if (word_list_has("image new_address", a->params.item[i].name) ||
-		    action_config_key(&a->params.item[i]))
+		if (action_config_key(&a->params.item[i]) ||
+		    params_get(&a->params, "image") ||
+		    params_num(&a->params, "new_address", 0))
 			return true;
 	return !word_list_has(traceless_actions, a->kind);
 }

@@ -32,8 +32,8 @@
 	  "change a Kafka setting, a variable or the image")                                                        \
 	X(VARY, "vary", 0, "NAME=A,B", "run with each of these values, and compare")                                \
 	X(REPEAT, "repeat", 0, "N", "run N times, and show the spread")                                             \
-	X(JOBS, "jobs", 0, "N", "make up to N runs of a series at once")                                            \
-	X(SHARD, "shard", 0, "K/N", "make only the K-th of N parts, for a CI matrix")                               \
+	X(JOBS, "jobs", 0, "N", "make N runs at once")                                                              \
+	X(SHARD, "shard", 0, "K/N", "make only the K-th of N parts")                                                \
 	X(FRESH, "fresh-clusters", 0, NULL, "start a new cluster for each run")                                     \
 	X(TRY_FIXES, "try-fixes", 0, "TIME",                                                                        \
 	  "after a FAIL, try fixes for at most this time")                                                          \
@@ -128,7 +128,7 @@
 	  "controllers: combined with brokers, or dedicated nodes")                                                 \
 	X(REGRESSION, "fail-on-regression", 0, NULL, "exit with 1 if a value is worse")                             \
 	X(TOLERANCE, "tolerance", 0, "PERCENT",                                                                     \
-	  "by how much single runs may differ (default 100%)")                                                      \
+	  "allowed difference of single runs (default 100%)")                                                       \
 	X(TAIL, "tail", 'n', "N", "number of lines (default 100)")                                                  \
 	X(FROM, "from", 0, "TIME", "start: +12.5, or 07:35:48 in UTC")                                              \
 	X(TO, "to", 0, "TIME", "end")                                                                               \

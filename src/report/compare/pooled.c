@@ -9,6 +9,8 @@
 #define POOLED_RESOLUTION 0.05
 /* As a share of the first variant's mean, or of the runs. A difference that is surely below it is called small. */
 #define POOLED_SMALL 0.25
+/* Clients retry about once a second, so times come in such steps. Two runs are often both on the same one. */
+#define POOLED_STEPS_NS 3e9
 
 void pooled_add(struct pooled_value *p, struct value v)
 {
@@ -150,10 +152,12 @@ static void pooled_conclude(struct series_row *row, size_t variant, double p)
 	struct pooled_value *a = row->of, *b = &row->of[variant];
 	struct pooled_summary x = pooled_summarise(a), y = pooled_summarise(b);
 	bool is_damage = row->unit == SERIES_DAMAGE;
+	bool is_few = row->unit == SERIES_TIME && (a->n < 3 || b->n < 3);
 	bool is_less = is_damage ? b->hits * a->n < a->hits * b->n
 				 : y.logarithms.mean < x.logarithms.mean;
 	bool is_clear = is_damage ||
-			(fabs(b->mean - a->mean) > POOLED_RESOLUTION * a->mean &&
+			(fabs(b->mean - a->mean) > fmax(POOLED_RESOLUTION * a->mean,
+							is_few ? POOLED_STEPS_NS : 0) &&
 			 is_less == (b->mean < a->mean));
 
 	b->bound = summaries_bound(row->unit, x, y);

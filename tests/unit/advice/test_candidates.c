@@ -58,7 +58,7 @@ LOOP_TEST(useless_changes_give_a_fix_in_at_most_5_percent, ARRAY_LEN(failure_per
 
 TEST(a_real_fix_of_a_failure_that_comes_and_goes_is_found)
 {
-	ck_assert_int_ge(count_fixes(2, 33, 0), TRIALS * 90 / 100);
+	ck_assert_int_ge(count_fixes(2, 33, 0), TRIALS * 85 / 100);
 }
 
 TEST(a_sure_failure_takes_three_runs_of_each)

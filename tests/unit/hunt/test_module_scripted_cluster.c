@@ -366,7 +366,7 @@ TEST(a_search_ends_when_no_fault_is_possible)
 	cluster.impossible = ~0U;
 	hunt_search(&search, &space, &ops, 1, (struct shard){0}, MINUTES(600));
 	ck_assert_uint_eq(search.coverage.episodes, 0);
-	ck_assert_uint_le(cluster.runs, 6);
+	ck_assert_int_le(cluster.now_ns, MINUTES(15));
 }
 
 LOOP_TEST(episodes_that_were_left_out_are_not_run_again, 2)

@@ -35,31 +35,32 @@ static uint64_t key_of(const char *action, const char *more, const char *set)
 
 TEST(runs_that_differ_in_topics_clients_or_faults_share)
 {
-	uint64_t key = key_of("kill: 1", "", NULL);
+	uint64_t key = key_of("kill: node 1", "", NULL);
 
 	ck_assert_uint_ne(key, 0);
-	ck_assert_uint_eq(key_of("restart: 2", "", "acks=1"), key);
-	ck_assert_uint_eq(key_of("pause: 2", "", "topic/t:min.insync.replicas=2"), key);
+	ck_assert_uint_eq(key_of("restart: node 2", "", "acks=1"), key);
+	ck_assert_uint_eq(key_of("pause: node 2", "", "topic/t:min.insync.replicas=2"),
+			  key);
 }
 
 TEST(a_setting_of_the_nodes_needs_another_cluster)
 {
-	uint64_t key = key_of("kill: 1", "", "nodes:broker.session.timeout.ms=4000");
+	uint64_t key = key_of("kill: node 1", "", "nodes:broker.session.timeout.ms=4000");
 
-	ck_assert_uint_ne(key, key_of("kill: 1", "", NULL));
-	ck_assert_uint_ne(key,
-			  key_of("kill: 1", "", "nodes:broker.session.timeout.ms=5000"));
+	ck_assert_uint_ne(key, key_of("kill: node 1", "", NULL));
 	ck_assert_uint_ne(
-		key, key_of("kill: 1", "", "brokers:broker.session.timeout.ms=4000"));
+		key, key_of("kill: node 1", "", "nodes:broker.session.timeout.ms=5000"));
+	ck_assert_uint_ne(key, key_of("kill: node 1", "",
+				      "brokers:broker.session.timeout.ms=4000"));
 }
 
 static const char *const lasting[][2] = {
-	{"wipe-disk: 1", ""},
-	{"power-cut: 1", ""},
-	{"restart: {node: 1, image: other}", ""},
-	{"restart: {node: 1, config: {num.io.threads: 2}}", ""},
-	{"repeat: {times: 2, do: [wipe-disk: 1]}", ""},
-	{"kill: 1", "expect: [command: ls]"},
+	{"wipe-disk: node 1", ""},
+	{"power-cut: node 1", ""},
+	{"restart: {node: node 1, image: other}", ""},
+	{"restart: {node: node 1, config: {num.io.threads: 2}}", ""},
+	{"repeat: {times: 2, every: 3s, do: [power-cut: {node: node 1, for: 1s}]}", ""},
+	{"kill: node 1", "expect: [command: ls]"},
 };
 
 LOOP_TEST(what_may_outlast_a_run_gets_its_own_cluster, ARRAY_LEN(lasting))

@@ -61,7 +61,7 @@ TEST(a_percentile_lies_between_order_statistics)
 	free(h);
 }
 
-TEST(of_few_answers_the_high_percentiles_have_no_upper_end)
+TEST(of_few_answers_the_high_percentiles_reach_to_the_maximum)
 {
 	struct hist *h = calloc(1, sizeof(*h));
 	struct interval i;
@@ -69,7 +69,7 @@ TEST(of_few_answers_the_high_percentiles_have_no_upper_end)
 	for (int ms = 1; ms <= 100; ms++)
 		hist_add(h, ms * NS_PER_MS);
 	i = interval_percentile(h, 9900, NULL, 0);
-	ck_assert(isinf(i.hi));
+	ck_assert(i.hi >= 100e6 && i.hi < 104e6);
 	ck_assert_double_gt(i.lo, 80e6);
 	free(h);
 }
