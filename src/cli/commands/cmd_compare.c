@@ -2,12 +2,14 @@
 #include "base/mem.h"
 #include "cli/arguments/command.h"
 #include "cli/open/latest_runs.h"
+#include "cli/output/hunt_report.h"
 #include "cli/output/live.h"
 #include "cli/output/series_output.h"
 #include "report/compare/compare.h"
 
 #include <ctype.h>
 #include <stdio.h>
+#include <string.h>
 
 enum { EXIT_WORSE = 1 };
 
@@ -29,22 +31,78 @@ static int cmd_compare_print(const struct cli *cli, const struct loaded_run *run
 	return worse && cli->count[OPTION_REGRESSION] ? EXIT_WORSE : 0;
 }
 
-static int cmd_compare_series(const struct cli *cli, struct err *e)
+/* `kind` is that of the first folder. */
+static int cmd_compare_check_folders(const struct cli *cli, const char *kind,
+				     const char *plural,
+				     bool (*is_of_kind)(const char *dir), struct err *e)
 {
-	struct run_series s;
-	int rc;
-
 	if (cli->count[OPTION_JSON] || cli->count[OPTION_TOLERANCE])
 		return err_set(e, CODE_OPTIONS_TOGETHER,
 			       "'--%s' compares single runs: name those in '%s'",
 			       cli->count[OPTION_JSON] ? "json" : "tolerance",
 			       cli->args[0]);
 	for (size_t i = 1; i < cli->n_args; i++)
-		if (!dir_has_series(cli->args[i]))
+		if (!is_of_kind(cli->args[i]))
 			return err_set(
 				e, CODE_ARGUMENTS,
-				"'%s' is a series, and '%s' is none: name only series, or only runs",
-				cli->args[0], cli->args[i]);
+				"'%s' is a %s, and '%s' is none: name only %s, or only runs",
+				cli->args[0], kind, cli->args[i], plural);
+	return 0;
+}
+
+/* The last of the `len` parts against those before it. */
+static int cmd_compare_check_hunt(const struct cli *cli, const struct hunt_summary *parts,
+				  size_t len, struct err *e)
+{
+	const struct hunt_summary *last = &parts[len - 1];
+
+	for (size_t i = 0; i + 1 < len; i++) {
+		if (strcmp(parts[i].scenario, last->scenario) != 0)
+			return err_set(
+				e, CODE_ARGUMENTS,
+				"'%s' and '%s' have different scenarios: join only hunts of one",
+				cli->args[i], cli->args[len - 1]);
+		if (parts[i].seed == last->seed && parts[i].shard == last->shard &&
+		    parts[i].shards == last->shards)
+			return err_set(
+				e, CODE_ARGUMENTS,
+				"'%s' and '%s' have the same seed and shard, and so the same episodes: name one of them",
+				cli->args[i], cli->args[len - 1]);
+	}
+	return 0;
+}
+
+static int cmd_compare_hunts(const struct cli *cli, struct err *e)
+{
+	struct hunt_summary *parts = xcalloc(cli->n_args, sizeof(*parts));
+	int rc = cmd_compare_check_folders(cli, "hunt", "hunts", dir_has_hunt, e);
+
+	for (size_t i = 0; rc == 0 && i < cli->n_args; i++)
+		rc = hunt_summary_load(&parts[i], cli->args[i], e) < 0
+			     ? -1
+			     : cmd_compare_check_hunt(cli, parts, i + 1, e);
+	if (rc == 0) {
+		struct tree told = {0};
+		enum verdict all = hunt_report_joined(&told, parts, cli->args,
+						      cli->n_args);
+
+		series_print_tree(&told);
+		tree_release(&told);
+		rc = cli->count[OPTION_REGRESSION] ? verdict_exit_code(all) : 0;
+	}
+	for (size_t i = 0; i < cli->n_args; i++)
+		hunt_summary_release(&parts[i]);
+	free(parts);
+	return rc;
+}
+
+static int cmd_compare_series(const struct cli *cli, struct err *e)
+{
+	struct run_series s;
+	int rc;
+
+	if (cmd_compare_check_folders(cli, "series", "series", dir_has_series, e) < 0)
+		return -1;
 	rc = run_series_open(
 		&s, (struct series_source){cli->args, cli->n_args, cli_rigour(cli), 0},
 		e);
@@ -87,6 +145,8 @@ int command_compare(const struct cli *cli, struct err *e)
 
 	if (cli->n_args && dir_has_series(cli->args[0]))
 		return cmd_compare_series(cli, e);
+	if (cli->n_args && dir_has_hunt(cli->args[0]))
+		return cmd_compare_hunts(cli, e);
 	if (cli->n_args == 1)
 		return err_set(
 			e, CODE_ARGUMENTS,

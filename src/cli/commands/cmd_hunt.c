@@ -17,6 +17,7 @@ struct hunt {
 	int64_t search_ns, shrink_ns;
 	struct shard shard;
 	struct hunt_search search;
+	struct hunt_summary summary;
 	struct tree told;
 };
 
@@ -99,7 +100,8 @@ static int hunt_conclude_failure(struct hunt *h, struct err *e)
 	rc = hunt_save_example(&h->runs, &x, &run, e);
 	if (rc < 0)
 		(void)err_wrap(e, "the failing scenario is only in %s", run.dir);
-	hunt_report_example(&h->told, &h->runs.space, &x, &run, h->runs.file);
+	h->summary.found = hunt_report_example(&h->told, &h->runs.space, &x, &run,
+					       h->runs.file);
 	loaded_run_close(&run);
 	return rc < 0 ? -1 : verdict_exit_code(VERDICT_FAIL);
 }
@@ -120,6 +122,19 @@ static int hunt_conclude_nothing(struct hunt *h, struct err *e)
 	return c->episodes && !is_refused ? 0 : verdict_exit_code(VERDICT_INCONCLUSIVE);
 }
 
+static int hunt_save(struct hunt *h, int code, struct err *e)
+{
+	h->summary.scenario = xstrdup(path_last(h->runs.stem));
+	h->summary.seed = h->runs.seed;
+	h->summary.shard = (int32_t)h->shard.number;
+	h->summary.shards = (int32_t)h->shard.of;
+	h->summary.is_conclusive = h->summary.found ||
+				   (code == 0 && !h->runs.runner.is_interrupted);
+	if (series_save_and_print(&h->told, h->runs.dir, "hunt.md", e) < 0)
+		return -1;
+	return hunt_summary_save(&h->summary, h->runs.dir, e);
+}
+
 static int hunt_execute(struct hunt *h, struct err *e)
 {
 	struct err later = {0};
@@ -133,15 +148,13 @@ static int hunt_execute(struct hunt *h, struct err *e)
 		return code;
 	hunt_search(&h->search, &h->runs.space, &h->runs.ops, h->runs.seed, h->shard,
 		    h->search_ns);
-	hunt_report_coverage(&h->told, &h->runs.space, &h->search.coverage);
+	hunt_summary_cover(&h->summary, &h->runs.space, &h->search.coverage);
+	hunt_report_coverage(&h->told, &h->summary);
 	hunt_report_list(&h->told, "obstacle", &h->runs.obstacles);
 	hunt_report_list(&h->told, "warning", &h->runs.warnings);
 	code = h->search.outcome.result == HUNT_FAILED ? hunt_conclude_failure(h, e)
 						       : hunt_conclude_nothing(h, e);
-	return series_save_and_print(&h->told, h->runs.dir, "hunt.md",
-				     code < 0 ? &later : e) < 0
-		       ? -1
-		       : code;
+	return hunt_save(h, code, code < 0 ? &later : e) < 0 ? -1 : code;
 }
 
 int command_hunt(const struct cli *cli, struct err *e)
@@ -164,6 +177,7 @@ int command_hunt(const struct cli *cli, struct err *e)
 		rc = err_set(e, CODE_INTERRUPTED,
 			     "interrupted; the finished runs are in %s", h.runs.dir);
 	}
+	hunt_summary_release(&h.summary);
 	tree_release(&h.told);
 	hunt_runs_close(&h.runs);
 	return rc;

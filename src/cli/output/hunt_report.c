@@ -7,6 +7,8 @@
 #include "hunt/outcome.h"
 #include "report/sections/history_section.h"
 
+#include <inttypes.h>
+
 enum { HUNT_COLUMN = 11 };
 
 /* Releases the text; an empty one adds nothing. */
@@ -18,63 +20,122 @@ static void hunt_add_entry(struct tree *out, const char *label, struct strbuf *t
 }
 
 /* "controller: killed, paused; brokers: killed" */
-static void hunt_report_untried(struct tree *out, const struct hunt_space *space,
-				const struct hunt_coverage *c)
+static void hunt_report_untried(struct tree *out, const struct hunt_summary *s)
 {
 	struct strbuf text = STRBUF_INIT;
 	const char *target = "";
 
-	for (size_t i = 0; i < space->len; i++) {
-		const struct hunt_aim *a = &space->aims[i];
+	for (size_t i = 0; i < s->n_faults; i++) {
+		const struct tried_fault *f = &s->faults[i];
 
-		if (c->aims[i].times)
+		if (f->times)
 			continue;
-		if (strcmp(target, a->target) == 0)
-			strbuf_addf(&text, ", %s", a->what);
+		if (strcmp(target, f->target) == 0)
+			strbuf_addf(&text, ", %s", f->fault);
 		else
-			strbuf_addf(&text, "%s%s: %s", text.len ? "; " : "", a->target,
-				    a->what);
-		target = a->target;
+			strbuf_addf(&text, "%s%s: %s", text.len ? "; " : "", f->target,
+				    f->fault);
+		target = f->target;
 	}
 	hunt_add_entry(out, "not tried", &text);
 }
 
-void hunt_report_coverage(struct tree *out, const struct hunt_space *space,
-			  const struct hunt_coverage *c)
+void hunt_report_coverage(struct tree *out, const struct hunt_summary *s)
 {
 	struct table t = {.align = "llrr"};
 	struct strbuf text = STRBUF_INIT;
 
 	tree_add_heading(out, 1, "What the search covered", NULL);
-	if (c->episodes)
+	if (s->episodes)
 		TABLE_ADD(&t, "target", "fault", "times", "for");
-	for (size_t i = 0; i < space->len; i++) {
-		const struct aim_coverage *a = &c->aims[i];
+	for (size_t i = 0; s->episodes && i < s->n_faults; i++) {
+		const struct tried_fault *f = &s->faults[i];
 
-		if (!a->times)
+		if (!f->times)
 			continue;
-		TABLE_ADD(&t, space->aims[i].target, space->aims[i].what,
-			  COUNT_TEXT(a->times));
-		if (!space->aims[i].keys)
+		TABLE_ADD(&t, f->target, f->fault, COUNT_TEXT((uint64_t)f->times));
+		if (!f->has_length)
 			table_add(&t, "-");
-		else if (a->shortest_ns == a->longest_ns)
-			table_add(&t, "%g s", ns_to_s(a->longest_ns));
+		else if (f->shortest_ns == f->longest_ns)
+			table_add(&t, "%g s", ns_to_s(f->longest_ns));
 		else
-			table_add(&t, "%g to %g s", ns_to_s(a->shortest_ns),
-				  ns_to_s(a->longest_ns));
+			table_add(&t, "%g to %g s", ns_to_s(f->shortest_ns),
+				  ns_to_s(f->longest_ns));
 	}
 	if (t.len)
 		(void)tree_add_table(out, &t);
-	strbuf_addf(&text, "%zu, of which %zu had overlapping faults", c->episodes,
-		    c->overlapping);
-	if (c->left_out)
-		strbuf_addf(&text, "; %zu more had a fault that is not possible here",
-			    c->left_out);
-	if (c->undecided)
-		strbuf_addf(&text, "; %zu more gave no answer, and do not count",
-			    c->undecided);
+	strbuf_addf(&text, "%" PRId64 ", of which %" PRId64 " had overlapping faults",
+		    s->episodes, s->overlapping);
+	if (s->left_out)
+		strbuf_addf(&text,
+			    "; %" PRId64 " more had a fault that is not possible here",
+			    s->left_out);
+	if (s->undecided)
+		strbuf_addf(&text, "; %" PRId64 " more gave no answer, and do not count",
+			    s->undecided);
 	hunt_add_entry(out, "episodes", &text);
-	hunt_report_untried(out, space, c);
+	hunt_report_untried(out, s);
+}
+
+static void hunt_report_no_failure(struct tree *out, int64_t episodes, bool has_obstacles)
+{
+	(void)tree_add(
+		out, BLOCK_PARAGRAPH,
+		BOLD_TEXT(
+			"NOTHING FOUND") " in %" PRId64
+					 " episode%s%s. This is no proof of safety: another seed or more time tries other schedules.",
+		episodes, episodes == 1 ? "" : "s",
+		has_obstacles ? "; some faults are not possible here" : "");
+}
+
+/* The folders without an answer, and the shards that are not here. */
+static void hunts_list_open(const struct hunt_summary *parts, const char *const *dirs,
+			    size_t len, struct text_list *out)
+{
+	struct shard *present = xcalloc(len, sizeof(*present));
+
+	for (size_t i = 0; i < len; i++) {
+		present[i] = (struct shard){(size_t)parts[i].shard,
+					    (size_t)parts[i].shards};
+		if (!parts[i].is_conclusive)
+			text_list_add(out, dirs[i]);
+	}
+	shards_list_missing(present, len, out);
+	free(present);
+}
+
+enum verdict hunt_report_joined(struct tree *out, const struct hunt_summary *parts,
+				const char *const *dirs, size_t len)
+{
+	enum verdict verdict = VERDICT_PASS;
+	struct hunt_summary all = {0};
+	struct text_list open = {0};
+
+	for (size_t i = 0; i < len; i++)
+		hunt_summary_add(&all, &parts[i]);
+	hunt_report_coverage(out, &all);
+	hunts_list_open(parts, dirs, len, &open);
+	hunt_report_list(out, "no answer", &open);
+	(void)tree_add(out, BLOCK_RAW, "\n");
+	for (size_t i = 0; i < len; i++)
+		if (parts[i].found) {
+			tree_add(out, BLOCK_PARAGRAPH, BOLD_TEXT("FOUND") " in %s: %s",
+				 dirs[i], parts[i].found)
+				->mood = STYLE_BAD;
+			verdict = VERDICT_FAIL;
+		}
+	if (verdict == VERDICT_PASS && open.len) {
+		(void)tree_add(
+			out, BLOCK_PARAGRAPH,
+			BOLD_TEXT(
+				"INCONCLUSIVE") " Nothing was found, but a part of the hunt is missing or has no answer.");
+		verdict = VERDICT_INCONCLUSIVE;
+	} else if (verdict == VERDICT_PASS) {
+		hunt_report_no_failure(out, all.episodes, all.left_out > 0);
+	}
+	text_list_release(&open);
+	hunt_summary_release(&all);
+	return verdict;
 }
 
 void hunt_report_list(struct tree *out, const char *label, const struct text_list *list)
@@ -107,12 +168,7 @@ void hunt_report_nothing(struct tree *out, const struct hunt_coverage *c,
 				"INCONCLUSIVE") " Nothing was found, but not everything was checked [%s].",
 			code_text(CODE_INCOMPLETE));
 	else if (c->episodes)
-		(void)tree_add(
-			out, BLOCK_PARAGRAPH,
-			BOLD_TEXT(
-				"NOTHING FOUND") " in %zu episode%s%s. This is no proof of safety: another seed or more time tries other schedules.",
-			c->episodes, c->episodes == 1 ? "" : "s",
-			c->left_out ? "; some faults are not possible here" : "");
+		hunt_report_no_failure(out, (int64_t)c->episodes, c->left_out > 0);
 	else
 		(void)tree_add(
 			out, BLOCK_PARAGRAPH, BOLD_TEXT("INCONCLUSIVE") " %s",
@@ -173,9 +229,9 @@ static void hunt_report_episode(struct tree *out, const struct hunt_space *space
 	hunt_add_entry(out, "episode", &text);
 }
 
-void hunt_report_example(struct tree *out, const struct hunt_space *space,
-			 const struct hunt_example *x, const struct loaded_run *run,
-			 const char *file)
+char *hunt_report_example(struct tree *out, const struct hunt_space *space,
+			  const struct hunt_example *x, const struct loaded_run *run,
+			  const char *file)
 {
 	const struct expect_result *j = hunt_failed_result(&run->f, &run->v,
 							   &x->outcome.failure);
@@ -184,7 +240,7 @@ void hunt_report_example(struct tree *out, const struct hunt_space *space,
 	const char *options = run->run.header.plan.options;
 	size_t faults = schedule_count_faults(&x->schedule);
 	struct strbuf text = STRBUF_INIT;
-	char *rate = hunt_example_rate(x);
+	char *rate = hunt_example_rate(x), *found;
 
 	if (j)
 		hunt_report_history(out, &run->f, j->expect);
@@ -203,8 +259,9 @@ void hunt_report_example(struct tree *out, const struct hunt_space *space,
 	shell_append_quoted(&text, run->dir);
 	hunt_add_entry(out, "details", &text);
 	(void)tree_add(out, BLOCK_RAW, "\n");
-	tree_add(out, BLOCK_PARAGRAPH, BOLD_TEXT("FOUND") " %s. With %zu fault%s, %s %s.",
-		 what.en, faults, faults == 1 ? "" : "s", file, rate)
-		->mood = STYLE_BAD;
+	found = xasprintf("%s. With %zu fault%s, %s %s.", what.en, faults,
+			  faults == 1 ? "" : "s", file, rate);
+	tree_add(out, BLOCK_PARAGRAPH, BOLD_TEXT("FOUND") " %s", found)->mood = STYLE_BAD;
 	free(rate);
+	return found;
 }

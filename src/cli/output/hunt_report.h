@@ -2,14 +2,16 @@
 #ifndef CLI_OUTPUT_HUNT_REPORT_H
 #define CLI_OUTPUT_HUNT_REPORT_H
 
-#include "hunt/search.h"
+#include "cli/output/hunt_summary.h"
 #include "hunt/shrink.h"
 #include "report/loaded_run.h"
 #include "report/render/tree.h"
 #include "yaml/tree.h"
 
-void hunt_report_coverage(struct tree *out, const struct hunt_space *space,
-			  const struct hunt_coverage *c);
+void hunt_report_coverage(struct tree *out, const struct hunt_summary *s);
+/* Of several hunts, which are in `dirs`. FAIL: one has found something. */
+enum verdict hunt_report_joined(struct tree *out, const struct hunt_summary *parts,
+				const char *const *dirs, size_t len);
 /* An entry for each item. */
 void hunt_report_list(struct tree *out, const char *label, const struct text_list *list);
 /* `is_refused`: by --complete. */
@@ -17,10 +19,10 @@ void hunt_report_nothing(struct tree *out, const struct hunt_coverage *c,
 			 const struct ynode *scenario, const struct text_list *expected,
 			 const struct text_list *held, bool is_refused);
 
-/* `run` is that of its outcome, and `file` has its scenario. */
-void hunt_report_example(struct tree *out, const struct hunt_space *space,
-			 const struct hunt_example *x, const struct loaded_run *run,
-			 const char *file);
+/* `run` is that of its outcome, and `file` has its scenario. Returns what follows "FOUND"; caller frees. */
+char *hunt_report_example(struct tree *out, const struct hunt_space *space,
+			  const struct hunt_example *x, const struct loaded_run *run,
+			  const char *file);
 /* "failed 4 of 5 times". Caller frees. */
 char *hunt_example_rate(const struct hunt_example *x);
 

@@ -7,15 +7,12 @@
 
 void series_print(const struct run_series *s)
 {
-	struct strbuf out = STRBUF_INIT;
 	struct tree tree = {0};
 
 	run_series_tell_runs(s, LANG_EN, &tree);
 	run_series_tell_dots(s, LANG_EN, &tree);
 	run_series_tell_result(s, LANG_EN, &tree);
-	tree_to_terminal(&tree, layout_columns(live_columns()), live_may_colour(stdout),
-			 &out);
-	cli_print(&out);
+	series_print_tree(&tree);
 	tree_release(&tree);
 }
 
@@ -54,6 +51,15 @@ int series_write_files(const struct cli *cli, const struct run_series *s, const 
 		       : rc;
 }
 
+void series_print_tree(const struct tree *tree)
+{
+	struct strbuf text = STRBUF_INIT;
+
+	tree_to_terminal(tree, layout_columns(live_columns()), live_may_colour(stdout),
+			 &text);
+	cli_print(&text);
+}
+
 int series_save_and_print(const struct tree *tree, const char *dir, const char *name,
 			  struct err *e)
 {
@@ -63,10 +69,8 @@ int series_save_and_print(const struct tree *tree, const char *dir, const char *
 
 	tree_to_markdown(tree, &text);
 	rc = file_write_atomic(path, strbuf_text(&text), text.len, e);
-	strbuf_clear(&text);
-	tree_to_terminal(tree, layout_columns(live_columns()), live_may_colour(stdout),
-			 &text);
-	cli_print(&text);
+	strbuf_release(&text);
+	series_print_tree(tree);
 	free(path);
 	return rc;
 }

@@ -15,6 +15,7 @@ void series_print(const struct run_series *s);
 int series_write_files(const struct cli *cli, const struct run_series *s, const char *dir,
 		       struct err *e);
 
+void series_print_tree(const struct tree *tree);
 /* As the Markdown file `name` in `dir`, and to standard output. */
 int series_save_and_print(const struct tree *tree, const char *dir, const char *name,
 			  struct err *e);

@@ -1,5 +1,7 @@
 #include "model/plan/shard.h"
 
+#include "base/mem.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,4 +15,19 @@ bool shard_parse(const char *text, struct shard *out)
 		return false;
 	*out = (struct shard){number, of};
 	return true;
+}
+
+void shards_list_missing(const struct shard *present, size_t len, struct text_list *out)
+{
+	for (size_t number = 1; number <= present->of; number++) {
+		bool is_there = false;
+
+		/* A shard of another division has other parts. */
+		for (size_t i = 0; i < len; i++)
+			is_there |= !present[i].of || (present[i].of == present->of &&
+						       present[i].number == number);
+		if (!is_there)
+			*GROW(out->items, out->len) = xasprintf("%zu/%zu", number,
+								present->of);
+	}
 }

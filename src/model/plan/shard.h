@@ -6,6 +6,8 @@
 #ifndef MODEL_PLAN_SHARD_H
 #define MODEL_PLAN_SHARD_H
 
+#include "base/lists.h"
+
 #include <stdbool.h>
 #include <stddef.h>
 
@@ -24,5 +26,8 @@ static inline bool shard_has(struct shard s, size_t part)
 {
 	return !s.of || part % s.of + 1 == s.number;
 }
+
+/* Adds "2/4" for each shard that is not among these, as the first one counts them. */
+void shards_list_missing(const struct shard *present, size_t len, struct text_list *out);
 
 #endif

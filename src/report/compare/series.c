@@ -114,15 +114,12 @@ static void series_open_variant(struct run_series *s, struct series_source from,
 static void series_list_missing_shards(struct run_series *s,
 				       const struct series_folder *folders, size_t n)
 {
-	for (size_t number = 1; number <= folders->shard.of; number++) {
-		bool is_there = false;
+	struct shard *present = xcalloc(n, sizeof(*present));
 
-		for (size_t i = 0; i < n; i++)
-			is_there |= shard_has(folders[i].shard, number - 1);
-		if (!is_there)
-			*GROW(s->missing_shards.items, s->missing_shards.len) = xasprintf(
-				"%zu/%zu", number, folders->shard.of);
-	}
+	for (size_t i = 0; i < n; i++)
+		present[i] = folders[i].shard;
+	shards_list_missing(present, n, &s->missing_shards);
+	free(present);
 }
 
 static bool runs_are_one_variant(const struct plan *a, const struct plan *b)

@@ -1,7 +1,7 @@
 #!/bin/bash
 # A hunt finds the failure that a scenario of hunts/ allows, and shrinks it. HUNTS=a,b selects some, and SEED the schedules.
 # All but `retries` can take 35 minutes, which no row of parts.txt allows.
-# Covers: src/hunt/ src/cli/commands/cmd_hunt src/cli/process/hunt_runs src/cli/output/hunt_report
+# Covers: src/hunt/ src/cli/commands/cmd_hunt src/cli/process/hunt_runs src/cli/output/hunt_
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -20,6 +20,7 @@ for name in ${hunts//,/ }; do
 	check "$name: a failure is found" is $? 1 "$name"
 	sed 's/^/# /' "$name".{err,out} "$name-found.yaml"
 	check "$name: at most three faults show it, three times of five" says "FOUND .* With [1-3] faults?, $name-found.yaml failed [3-5] of 5 times"
+	check "$name: compare repeats the finding" grep -q "FOUND in $name: " <("$KCHAOS" compare "$name")
 	check "$name: the result is an ordinary scenario" "$KCHAOS" validate -q "$name-found.yaml"
 done
 check "nothing is left" nothing_left

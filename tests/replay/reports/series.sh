@@ -40,4 +40,23 @@ check "nor a single run" compares 2 'name only series' whole shop-fails
 
 place fixed/{A1,A2,A3,A4,A5,A6}=shop-fails fixed/{B1,B2,B3,B4,B5,B6}=shop-passes
 check "six runs of each decide" compares 0 'better: verdict, lost' fixed
+
+# hunt FOLDER SHARD KILLS PAUSES [FOUND]
+hunt() {
+	mkdir "$1"
+	jq -n --argjson shard "$2" --argjson kills "$3" --argjson pauses "$4" --arg found "${5:-}" '
+		def fault(what; n): {target: "controller", fault: what, has_length: true, times: n, shortest_ns: ($shard * 1e9), longest_ns: ($shard * 1e9)};
+		{scenario: "x", seed: "1", shard: $shard, shards: 2, is_conclusive: true, episodes: ($kills + $pauses), overlapping: 0, left_out: 0,
+		 undecided: 0, faults: [fault("killed"; $kills), fault("paused"; $pauses), fault("cut off"; 0)]} + if $found == "" then {} else {found: $found} end' >"$1/hunt.json"
+}
+hunt one 1 1 0
+hunt two 2 2 1
+hunt lucky 2 1 0 '3 records lost.'
+check "the shards of a hunt add up" compares 0 'killed 3 1 to 2 s controller paused 1 2 s .*not tried controller: cut off NOTHING FOUND in 4 episodes' one two
+check "a hunt without one of its shards is undecided" compares 4 'no answer 2/2 INCONCLUSIVE' one
+check "a failure of one shard is that of the hunt" compares 1 'FOUND in lucky: 3 records lost' one lucky
+check "a shard counts once" compares 2 'same seed and shard' two lucky
+check "a series is no shard of a hunt" compares 2 'name only hunts' one whole
+echo '{"scenario": "x"}' >two/hunt.json
+check "a damaged summary is named" compares 2 'two/hunt.json.* is not as' one two
 exit $bad
