@@ -4,135 +4,8 @@
 #include "cluster/container_service.h"
 #include "docker/directories.h"
 #include "kafka/client/call.h"
-#include "nodes/settings.h"
 
 enum { LOG_DIRS_ASK_MS = 3000 };
-
-static const char *const keys[] = {"log.dirs", "log.dir", "metadata.log.dir"};
-
-static const char *const image_defaults[] = {
-	"/tmp/kafka-logs",          /* Kafka's own */
-	"/tmp/kraft-combined-logs", /* apache/kafka without any setting */
-	"/var/lib/kafka/data",      /* Confluent */
-	"/bitnami/kafka/data",
-};
-
-void log_dirs_release(struct log_dirs *l)
-{
-	text_list_release(&l->logs);
-	free(l->metadata);
-	l->metadata = NULL;
-}
-
-const char *log_dirs_metadata(const struct log_dirs *l)
-{
-	return l->metadata || !l->logs.len ? l->metadata : l->logs.items[0];
-}
-
-void log_dirs_all(const struct log_dirs *l, struct text_list *out)
-{
-	for (size_t i = 0; i < l->logs.len; i++)
-		text_list_add_once(out, l->logs.items[i]);
-	text_list_add_once(out, l->metadata);
-}
-
-/* ---- by settings ---- */
-
-/* "/a" of " /a/, /b". NULL: it is relative, or the root. Caller frees. */
-static char *first_path(const char *list)
-{
-	size_t len;
-
-	list += strspn(list, " ");
-	len = strcspn(list, ",");
-	while (len > 0 && (list[len - 1] == '/' || list[len - 1] == ' '))
-		len--;
-	return len > 0 && *list == '/' ? xstrndup(list, len) : NULL;
-}
-
-static void add_paths(struct text_list *out, const char *list)
-{
-	while (*list) {
-		char *path = first_path(list);
-
-		text_list_add_once(out, path);
-		free(path);
-		list += strcspn(list, ",");
-		list += *list == ',';
-	}
-}
-
-void log_dirs_apply(struct log_dirs *l, const struct pair_list *settings)
-{
-	const char *logs = pair_list_get(settings, "log.dirs");
-	const char *metadata = pair_list_get(settings, "metadata.log.dir");
-
-	if (!logs)
-		logs = pair_list_get(settings, "log.dir");
-	if (logs) {
-		text_list_release(&l->logs);
-		add_paths(&l->logs, logs);
-	}
-	if (metadata) {
-		free(l->metadata);
-		l->metadata = first_path(metadata);
-	}
-}
-
-/* Returns whether the service is configured by variables. */
-static bool log_dirs_of_service(const struct service *s, struct log_dirs *out)
-{
-	const struct kafka_setting *roles;
-	struct pair_list found = {0};
-	struct settings all = {0};
-	bool has_variables;
-
-	settings_read(s, &all, NULL);
-	for (size_t i = 0; i < ARRAY_LEN(keys); i++) {
-		const char *value = settings_get(&all, keys[i], NULL);
-
-		if (value)
-			pair_list_set(&found, keys[i], value);
-	}
-	log_dirs_apply(out, &found);
-	roles = settings_find(&all, "process.roles");
-	has_variables = roles && roles->form != SETTING_PROPERTY;
-	pair_list_release(&found);
-	settings_release(&all);
-	return has_variables;
-}
-
-void log_dirs_expected(const struct service *s, struct text_list *out)
-{
-	struct log_dirs l = {0};
-
-	(void)log_dirs_of_service(s, &l);
-	log_dirs_all(&l, out);
-	for (size_t i = 0; !l.logs.len && i < ARRAY_LEN(image_defaults); i++)
-		text_list_add_once(out, image_defaults[i]);
-	log_dirs_release(&l);
-}
-
-/* A properties file means the same in every image, and apache/kafka drops its defaults at the first variable. */
-bool log_dirs_pin(const struct log_dirs *l, const struct service *s,
-		  struct pair_list *settings)
-{
-	struct strbuf list = STRBUF_INIT;
-	struct log_dirs own = {0};
-	bool is_new = false;
-
-	if (log_dirs_of_service(s, &own)) {
-		is_new = !own.logs.len && !pair_list_get(settings, "log.dirs");
-		for (size_t i = 0; i < l->logs.len; i++)
-			strbuf_addf(&list, "%s%s", i ? "," : "", l->logs.items[i]);
-		pair_list_set(settings, "log.dirs", strbuf_text(&list));
-		if (l->metadata)
-			pair_list_set(settings, "metadata.log.dir", l->metadata);
-	}
-	log_dirs_release(&own);
-	strbuf_release(&list);
-	return is_new;
-}
 
 /* ---- by asking the node; what it does not answer stays as it is ---- */
 
@@ -144,11 +17,11 @@ static void ask_configs(struct kconn *c, const struct node *n, struct log_dirs *
 
 	if (kcall_node_configs(c, n->id, &v, LOG_DIRS_ASK_MS, &ignored) < 0)
 		return;
-	for (size_t i = 0; i < ARRAY_LEN(keys); i++) {
-		const struct config_row *row = config_view_find(&v, keys[i]);
+	for (size_t i = 0; i < ARRAY_LEN(log_dir_keys); i++) {
+		const struct config_row *row = config_view_find(&v, log_dir_keys[i]);
 
 		if (row && row->value)
-			pair_list_set(&found, keys[i], row->value);
+			pair_list_set(&found, log_dir_keys[i], row->value);
 	}
 	if (found.len)
 		log_dirs_release(l);
@@ -168,7 +41,7 @@ static void ask_log_dirs(struct kconn *c, struct log_dirs *l)
 		return;
 	for (size_t i = 0; i < v.len; i++)
 		if (v.dirs[i].path)
-			add_paths(&told, v.dirs[i].path);
+			log_dirs_add_paths(&told, v.dirs[i].path);
 	for (size_t i = 0; i < l->logs.len; i++)
 		if (!told.len || text_list_has(&told, l->logs.items[i]))
 			text_list_add(&ordered, l->logs.items[i]);
@@ -203,15 +76,15 @@ static void ask_node(const struct topology *t, const struct node *n, struct log_
 static int find_formatted_default(struct engine *en, const char *id, struct log_dirs *l,
 				  struct err *e)
 {
-	for (size_t i = 0; i < ARRAY_LEN(image_defaults); i++) {
-		char *path = xasprintf("%s/meta.properties", image_defaults[i]);
+	for (size_t i = 0; i < ARRAY_LEN(image_log_dirs); i++) {
+		char *path = xasprintf("%s/meta.properties", image_log_dirs[i]);
 		enum engine_result result = container_has_path(en, id, path, e);
 
 		free(path);
 		if (result == ENGINE_FAILED)
 			return -1;
 		if (result == ENGINE_DONE)
-			text_list_add(&l->logs, image_defaults[i]);
+			text_list_add(&l->logs, image_log_dirs[i]);
 	}
 	if (l->logs.len == 1)
 		return 0;

@@ -65,6 +65,7 @@ struct node_traits {
 	bool ignores_sigterm;
 	/* a controller of a dynamic quorum that is not known to be one of its first voters */
 	bool may_lack_vote;
+	bool keeps_logs_in_tmpfs;
 	/* Its defaults for topics: compaction, a limit of bytes, and the retention; 0: Kafka's. */
 	bool compacts, limits_bytes;
 	int64_t retention_ms;

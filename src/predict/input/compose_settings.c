@@ -5,6 +5,7 @@
 #include "compose/service.h"
 #include "nodes/container_habits.h"
 #include "nodes/listeners.h"
+#include "nodes/log_dir_settings.h"
 #include "nodes/settings.h"
 
 #include <string.h>
@@ -120,6 +121,7 @@ static void service_add_traits(const struct service *s, const struct topology *t
 	to->may_lack_vote = t->quorum == QUORUM_DYNAMIC && (n->roles & ROLE_CONTROLLER) &&
 			    topology_voters(t) > 1 &&
 			    !settings_name_initial_voter(&all, n->id);
+	to->keeps_logs_in_tmpfs = service_keeps_logs_in_tmpfs(s);
 	to->compacts = policy && strstr(policy, "compact");
 	to->limits_bytes = settings_limit(&all, "log.retention.bytes") > 0;
 	to->retention_ms = settings_retention_ms(&all);

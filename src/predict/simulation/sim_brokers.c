@@ -20,6 +20,8 @@ static void sim_end(struct simulation *s, int node, bool orderly)
 
 	if (n->process == PROCESS_EXITED)
 		return;
+	if (n->traits.keeps_logs_in_tmpfs)
+		sim_give_up(s, "the end of a node whose data is in a tmpfs");
 	n->process = PROCESS_EXITED;
 	if (n->loses_tail)
 		sim_damage(s, node, NULL);
