@@ -37,6 +37,16 @@ static bool if_logs_were_damaged(const struct fix_case *c)
 	return findings_have_action(case_findings(c), ACTION_DAMAGES_LOGS);
 }
 
+static bool if_topic_went_with_disks(const struct fix_case *c)
+{
+	const struct findings *f = case_findings(c);
+
+	return if_logs_were_damaged(c) ||
+	       changes_topic_went_with_metadata(
+		       &f->changes,
+		       f->run->header.plan.workloads[c->loss->workload].topic);
+}
+
 /* More replicas do not help if all brokers were damaged. */
 static bool if_one_node_was_damaged(const struct fix_case *c)
 {
@@ -134,8 +144,8 @@ static const struct fix_row record_fix_rows[] = {
 		.change = {OF_TOPIC("unclean.leader.election.enable"), CHANGE_TO, "false"},
 		.terms = "lost", .applies = "a replica became the leader that was not in sync"},
 	{"keep-tombstones", FIX_LOSS, LOSS_TOMBSTONE_MISSED, RANK_DECIDES, SAYS(NEXT_KEYS_RETURNED)},
-	{"keep-disks", FIX_LOSS, LOSS_TOPIC_DELETED, RANK_DECIDES, {if_logs_were_damaged}, SAYS(REMEDY_KEEP_DISKS)},
-	{"forbid-deletion", FIX_LOSS, LOSS_TOPIC_DELETED, RANK_DECIDES, .unless = {if_logs_were_damaged}, SAYS(NEXT_TOPIC_DELETED)},
+	{"keep-disks", FIX_LOSS, LOSS_TOPIC_DELETED, RANK_DECIDES, {if_topic_went_with_disks}, SAYS(REMEDY_KEEP_DISKS)},
+	{"forbid-deletion", FIX_LOSS, LOSS_TOPIC_DELETED, RANK_DECIDES, .unless = {if_topic_went_with_disks}, SAYS(NEXT_TOPIC_DELETED)},
 
 	{"idempotence", FIX_REPETITION, ANY_CAUSE, RANK_DECIDES, {if_retries_were_seen}, {if_transactional},
 		SAYS(EFFECT_IDEMPOTENT), COSTS(PRICE_IDEMPOTENT), .with = TO_ACKS_ALL,

@@ -45,6 +45,7 @@
 	  "теперь в кворуме {0} {0:голосующий контроллер|голосующих контроллера|голосующих контроллеров}: {1}") \
 	X(TOPIC_CREATED, "topic {0} was created with {1} {1:partition|partitions}", "создан топик {0}, партиций: {1}") \
 	X(TOPIC_DELETED, "topic {0} was deleted", "топик {0} удалён") \
+	X(TOPIC_VANISHED, "topic {0} vanished: Kafka started with a shorter metadata log", "топик {0} исчез: Kafka запустилась с более коротким журналом метаданных") \
 	X(TOPIC_WAS_MISSING, "there was no topic {0} from {1} {2}", "топика {0} не было с {1} {2}") \
 	X(NEXT_TOPIC_DELETED, "allow the deletion of {0} to fewer users, or set delete.topic.enable=false: no setting keeps the records of a deleted topic", \
 	  "ограничьте право удалять {0} или задайте delete.topic.enable=false: записи удалённого топика не сохранит ни одна настройка") \

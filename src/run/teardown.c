@@ -14,6 +14,7 @@
 #include "fault/stored.h"
 #include "fault/undo.h"
 #include "load/readback.h"
+#include "model/plan/action.h"
 #include "model/run/view_answers.h"
 #include "run/run_capture.h"
 #include "run/run_health.h"
@@ -70,11 +71,25 @@ static void teardown_forward_event(void *arg, const struct event *ev)
 		r->opts->watch.event(r->opts->watch.arg, ev);
 }
 
-/* A topic that has vanished with the disks holds no records. Without faults of disks, an ACL may only hide it. */
+static bool action_runs_command(const struct action_plan *a)
+{
+	return action_traits(a->kind) & ACTION_RUNS_COMMAND;
+}
+
+/* An ACL may hide a topic. Only something of the user's can add one during the run. */
+static bool run_may_hide_topics(const struct running_scenario *r)
+{
+	return cluster_is_adopted(r->cluster) || r->topology->n_aux_services ||
+	       r->plan->n_programs || r->plan->n_setup ||
+	       plan_first_action(r->plan, action_runs_command);
+}
+
+/* A topic that has vanished with the data of its nodes holds no records. */
 static void teardown_note_vanished(struct running_scenario *r, const struct view *view)
 {
-	for (size_t i = 0; plan_needs_log_volumes(r->plan) && i < r->plan->n_topics;
-	     i++) {
+	bool is_sure = plan_needs_log_volumes(r->plan) || !run_may_hide_topics(r);
+
+	for (size_t i = 0; is_sure && i < r->plan->n_topics; i++) {
 		const struct topic_plan *t = &r->plan->topics[i];
 		struct event ev = EVENT(SETTLED, clock_now(&r->clock));
 

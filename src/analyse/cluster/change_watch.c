@@ -103,7 +103,15 @@ static struct known_topic *change_watch_find_topic(struct change_watch *w, const
 	return &w->topics[w->n_topics - 1];
 }
 
-static void change_watch_topic(struct change_watch *w, const struct event *ev)
+/* A deletion is a further record of the metadata log, and a broker responds only when it has caught up with that log. */
+static bool node_has_lost_metadata(const struct node_view *n)
+{
+	return n && n->metadata_offset >= 0 &&
+	       n->metadata_offset < n->highest_metadata_offset;
+}
+
+static void change_watch_topic(struct change_watch *w, const struct view *v,
+			       const struct event *ev)
 {
 	struct known_topic *t = change_watch_find_topic(w, ev->name);
 	enum change_kind kind = t->partitions ? CHANGE_PARTITIONS : CHANGE_TOPIC_CREATED;
@@ -118,6 +126,8 @@ static void change_watch_topic(struct change_watch *w, const struct event *ev)
 
 		c->before = t->partitions;
 		c->after = ev->partition;
+		if (t->is_deleted && node_has_lost_metadata(view_node(v, ev->node)))
+			c->cause = CHANGE_BY_LOST_METADATA;
 	}
 	t->partitions = ev->partition;
 }
@@ -249,7 +259,7 @@ void change_watch_after(struct change_watch *w, const struct replay *r)
 		    r->f->end_ns <= r->f->begin_ns)
 			continue;
 		if (ev->kind == EVENT_TOPIC)
-			change_watch_topic(w, ev);
+			change_watch_topic(w, &r->view, ev);
 		else if (ev->kind == EVENT_PARTITION)
 			change_watch_partition(w, &r->view, ev);
 		else if (ev->kind == EVENT_LOG_START)

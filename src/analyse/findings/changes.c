@@ -64,6 +64,15 @@ struct cluster_change *changes_find(const struct cluster_changes *all,
 	return NULL;
 }
 
+bool changes_topic_went_with_metadata(const struct cluster_changes *all,
+				      const char *topic)
+{
+	const struct cluster_change *c = changes_find(all, CHANGE_TOPIC_DELETED, topic,
+						      -1);
+
+	return c && c->cause == CHANGE_BY_LOST_METADATA;
+}
+
 const struct voters_step *changes_voters_at(const struct cluster_changes *all,
 					    int64_t at_ns)
 {

@@ -16,7 +16,7 @@
 	X(VOTERS, "voters") /* added, removed; before, after: their number */ \
 	X(VOTER_LOST, "voter lost") /* removed: its node has another directory id */ \
 	X(TOPIC_CREATED, "topic created") /* name, after: partitions */ \
-	X(TOPIC_DELETED, "topic deleted") /* name, before: partitions */ \
+	X(TOPIC_DELETED, "topic deleted") /* name, before: partitions; cause */ \
 	X(PARTITIONS, "partitions") /* name; before, after: their number */ \
 	X(REASSIGNMENT, "reassignment") /* name, partition, added, removed, end_ns, cause */ \
 	X(ISR, "isr") /* name, partition, added, removed; before, after: its size */ \
@@ -28,6 +28,7 @@
 #define CHANGE_CAUSES(X) \
 	X(NONE, NULL) \
 	X(CANCELLED, "cancelled") \
+	X(LOST_METADATA, "lost metadata") \
 	X(RETENTION, "retention") \
 	X(REQUEST, "request") \
 	X(SESSION_TIMEOUT, "session timeout") \
@@ -90,6 +91,10 @@ void changes_release(struct cluster_changes *all);
 struct cluster_change *changes_find(const struct cluster_changes *all,
 				    enum change_kind kind, const char *name,
 				    int32_t partition);
+
+/* Its last deletion was nobody's request. */
+bool changes_topic_went_with_metadata(const struct cluster_changes *all,
+				      const char *topic);
 
 const struct voters_step *changes_voters_at(const struct cluster_changes *all,
 					    int64_t at_ns);

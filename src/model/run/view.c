@@ -223,6 +223,8 @@ static void apply_metadata(struct node_view *n, const struct event *ev)
 	if (ev->offset != n->metadata_offset)
 		n->metadata_moved_ns = ev->at_ns;
 	n->metadata_offset = ev->offset;
+	if (ev->offset > n->highest_metadata_offset)
+		n->highest_metadata_offset = ev->offset;
 }
 
 /* When a change that `n` has just reported was first seen at any broker; INT64_MIN: it is outdated. */

@@ -54,7 +54,7 @@ struct node_view {
 	int32_t reported_leader; /* -1: none */
 	int32_t reported_epoch;
 	int64_t metadata_offset; /* -1: unknown */
-	int64_t metadata_moved_ns;
+	int64_t highest_metadata_offset, metadata_moved_ns;
 	struct ids unfenced, fenced; /* brokers according to this broker's metadata */
 	struct partition_views partitions;
 };

@@ -34,7 +34,7 @@ static const struct json_row change_rows[] = {
 	{"removed", VALUE_PLAIN_LIST(struct cluster_change, removed.id, removed.len),
 	 NULL},
 	{"cause", VALUE_BY(struct cluster_change, cause, "s?", change_cause_json),
-	 "cancelled, retention, request, session timeout, poll timeout or rebalance timeout"},
+	 "cancelled, lost metadata, retention, request, session timeout, poll timeout or rebalance timeout"},
 	JSON_ROW_END,
 };
 const struct json_table change_table = {.name = "cluster_change", .rows = change_rows};

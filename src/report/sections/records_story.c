@@ -113,6 +113,7 @@ static struct message sentence_new_leader(const struct findings *f, const struct
 
 struct message sentence_loss_cause(const struct findings *f, const struct loss *l)
 {
+	const char *topic = f->run->header.plan.workloads[l->workload].topic;
 	struct message m, active;
 
 	switch (l->cause) {
@@ -122,10 +123,13 @@ struct message sentence_loss_cause(const struct findings *f, const struct loss *
 			       sentence_node(f, l->new_leader),
 			       findings_target(f, l->workload, l->partitions.id[0]));
 	case LOSS_TOPIC_DELETED:
-		return MESSAGE(EXIT_AT,
-			       MESSAGE(TOPIC_DELETED,
-				       f->run->header.plan.workloads[l->workload].topic),
-			       message_at(l->cause_ns - f->begin_ns));
+		return MESSAGE(
+			EXIT_AT,
+			MESSAGE_OF(changes_topic_went_with_metadata(&f->changes, topic)
+					   ? MSG_TOPIC_VANISHED
+					   : MSG_TOPIC_DELETED,
+				   topic),
+			message_at(l->cause_ns - f->begin_ns));
 	case LOSS_TOMBSTONE_MISSED:
 		return MESSAGE(KEYS_RETURNED, sentence_node(f, l->new_leader));
 	case LOSS_NOT_COPIED: return sentence_new_leader(f, l, MSG_LOSS_NOT_COPIED);

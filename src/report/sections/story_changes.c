@@ -101,6 +101,7 @@ static enum msg_id change_phrase_by_cause(const struct cluster_change *c)
 	case CHANGE_BY_POLL_TIMEOUT: return MSG_MEMBER_NO_POLL;
 	case CHANGE_BY_REBALANCE_TIMEOUT: return MSG_MEMBER_NO_JOIN;
 	case CHANGE_BY_NONE:
+	case CHANGE_BY_LOST_METADATA:
 	case CHANGE_BY_CANCELLED: break;
 	}
 	return MSG_LOG_START_MOVED;
@@ -120,7 +121,9 @@ static struct message sentence_change(const struct findings *f,
 	case CHANGE_VOTER_LOST: return MESSAGE(VOTER_LOST, story_nodes(f, &c->removed));
 	case CHANGE_TOPIC_CREATED:
 		return MESSAGE(TOPIC_CREATED, change_name(f, c), after);
-	case CHANGE_TOPIC_DELETED: return MESSAGE(TOPIC_DELETED, change_name(f, c));
+	case CHANGE_TOPIC_DELETED:
+		return MESSAGE_OF(c->cause ? MSG_TOPIC_VANISHED : MSG_TOPIC_DELETED,
+				  change_name(f, c));
 	case CHANGE_PARTITIONS:
 		return MESSAGE(PARTITIONS_NOW, change_name(f, c), after, c->before);
 	case CHANGE_REASSIGNMENT: return sentence_reassignment(f, c);

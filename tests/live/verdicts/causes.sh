@@ -135,6 +135,14 @@ judge_no_volume() {
 	fixed_by 's/wipe-disk/restart/'
 }
 
+judge_data_in_memory() {
+	fails_by lost
+	says 'topic events vanished.*Fix: .*persistent volume'
+	never_says 'was deleted'
+	check "$name: the forecast promises nothing" grep -q 'data is in a tmpfs' <("$KCHAOS" plan "$here/causes/$name.yaml")
+	fixed_by 's/, merge: .memory-disk.yaml.//'
+}
+
 judge_one_coordinator() {
 	fails_by outage
 	says 'coordinator gone.*Fix: give __consumer_offsets 3 replicas'
@@ -253,7 +261,7 @@ judge_shared_group() {
 	fixed
 }
 
-names=${CAUSES:-zone,queue-full,shutdown-order,quota,follower,prefetch,large-batch,uncommitted,added-partitions,early-commit,dead-member,same-id,no-offset,impatient,no-volume,one-coordinator,never-commits,two-offset-replicas,idle-member,handover,lost-majority,first-group,late-reader,late-commit,late-writer,expired,rack-rebalance,full-disk,commit-in-rebalance,in-hand,shared-group,near-limit,slow-start}
+names=${CAUSES:-zone,queue-full,shutdown-order,quota,follower,prefetch,large-batch,uncommitted,added-partitions,early-commit,dead-member,same-id,no-offset,impatient,no-volume,data-in-memory,one-coordinator,never-commits,two-offset-replicas,idle-member,handover,lost-majority,first-group,late-reader,late-commit,late-writer,expired,rack-rebalance,full-disk,commit-in-rebalance,in-hand,shared-group,near-limit,slow-start}
 for name in ${names//,/ }; do
 	run "$name" "$here/causes/$name.yaml"
 	never_says 'no setting that decides'

@@ -108,6 +108,17 @@ TEST(a_topic_is_known_by_its_id)
 	ck_assert_int_eq(all->at[2].kind, CHANGE_TOPIC_CREATED);
 }
 
+LOOP_TEST(a_topic_that_is_missing_in_older_metadata_was_not_deleted, 2)
+{
+	fake_metadata(&judged_run, 1, 30, -1000);
+	report_topic(1, "a", 2, -1000);
+	fake_metadata(&judged_run, 1, _i ? 13 : 31, 2000);
+	report_topic(1, "a", 0, 2000);
+	ck_assert_int_eq(changes_topic_went_with_metadata(
+				 &fake_analyse(&judged_run)->changes, "t"),
+			 _i);
+}
+
 LOOP_TEST(an_added_partition_must_be_read_back, 2)
 {
 	fake_partition(&judged_run, 1, "t", 2, 1, "123", 5000);
