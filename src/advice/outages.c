@@ -243,6 +243,18 @@ static struct fix_case outage_case(struct advice_search *s, const struct failed_
 				 .state = outage_smallest_isr(o)};
 }
 
+/* A reason that is not the longest one needs its fix, too, if it alone lasted for longer than the limit, and a quarter of the time. */
+static void advise_on_lesser_reasons(struct advice_search *s,
+				     const struct failed_outage *o)
+{
+	struct fix_case c = outage_case(s, o);
+
+	for (c.cause = 0; o->limit_ns >= 0 && c.cause < REASON_COUNT; c.cause++)
+		if (c.cause != (int)o->w->why.reason &&
+		    o->w->why.ns[c.cause] > ns_max(o->limit_ns, o->ns / 4))
+			(void)advise_by_rank(c, RANK_DECIDES, RANK_DECIDES);
+}
+
 /* ---- a client fails ---- */
 
 /* With group.protocol=consumer the timeout is not the client's. */
@@ -457,6 +469,7 @@ static int64_t advise_on_outage(struct advice_search *s, const struct failed_out
 {
 	int64_t left_ns;
 
+	advise_on_lesser_reasons(s, o);
 	if (advise_by_rank(outage_case(s, o), RANK_DECIDES, RANK_PRECEDES))
 		return o->ns;
 	(void)advise_by_rank(outage_case(s, o), RANK_SHARES, RANK_SHARES);

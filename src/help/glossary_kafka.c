@@ -204,10 +204,10 @@ const struct glossary_row kafka_concepts[] = {
 	 "a consumer group assigns its partitions anew, because a member joined, left or was "
 	 "silent for its session. Partitions that change their member are not read meanwhile"},
 	{"cooperative rebalance", "cooperative",
-	 "a rebalance in which the members keep reading the partitions that stay with them"},
-	{"worker", NULL, "a process of Kafka Connect, or a thread of a reader's pool"},
+	 "members keep reading the partitions that stay with them"},
+	{"worker", NULL, "a process of Kafka Connect, or a reader's thread"},
 	{"connector", "task",
-	 "a job of Kafka Connect, which copies data into or out of Kafka. Its tasks do the work"},
+	 "a job of Kafka Connect, whose tasks copy data"},
 	{"static member", "static",
 	 "a consumer with a group.instance.id: if it restarts within its session, it gets its "
 	 "partitions back without a rebalance"},

@@ -154,6 +154,7 @@ const struct glossary_row setting_concepts[] = {
 	{"group.protocol", NULL,
 	 "of a consumer: classic, or consumer (Kafka 4), in which the coordinator assigns the "
 	 "partitions and the other members go on reading"},
+	{"group.id", NULL, "of a consumer: the name of its group"},
 	{"group.instance.id", NULL,
 	 "of a consumer: makes it a static member"},
 	{"partition.assignment.strategy", NULL,

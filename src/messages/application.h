@@ -7,6 +7,8 @@
 #define APPLICATION_PHRASES(X) \
 	X(RECOVERED_KEPT_OUT, "{0} kept trying to join its group, but Kafka answered COORDINATOR_NOT_AVAILABLE; see the brokers' logs", \
 	  "{0} продолжал входить в группу, но Kafka отвечала COORDINATOR_NOT_AVAILABLE; см. логи брокеров") \
+	X(RECOVERED_NEW_GROUP, "{0} joined a new group after its restart, so it does not go on at the offsets of {1}; give it a fixed group.id", \
+	  "{0} после перезапуска вошёл в новую группу и поэтому не продолжает со смещений {1}; задайте ему постоянный group.id") \
 	X(RECOVERED_MAY_WAIT, "{0} reads a retry topic, and may be waiting for its delay; shorten that for the test", \
 	  "{0} читает топик повторов и, возможно, выжидает паузу; сократите её на время проверки") \
 	X(TRY_OWN_IDS, "a failed request gets no id from the server; needs an id in the request, without id_from", \

@@ -161,6 +161,23 @@ static bool writer_had_no_input(const struct absence_case *x)
 	return has_group;
 }
 
+/* The group has no member, because the new process has another group.id, and commits there. */
+static bool member_moved_to_new_group(const struct absence_case *x)
+{
+	const struct captured_client *seen = x->c->seen;
+	int64_t left_ns = NEVER;
+
+	for (size_t i = 0; x->group && seen && i < seen->n_groups; i++)
+		if (strcmp(seen->groups[i].name, x->group->name) == 0)
+			left_ns = ns_max(seen->groups[i].first_join_ns,
+					 seen->groups[i].last_commit_ns);
+	for (size_t i = 0; left_ns != NEVER && i < seen->n_groups; i++)
+		if (seen->groups[i].first_join_ns > left_ns &&
+		    seen->groups[i].last_commit_ns > x->span.from_ns)
+			return true;
+	return false;
+}
+
 /* Kafka was not whole for long enough. A member may, for example, still wait for the session of a dead one to expire. */
 static bool absence_ended_too_soon(const struct absence_case *x)
 {
@@ -215,6 +232,11 @@ static struct message say_may_be_idle(const struct absence_case *x)
 	return MESSAGE(APP_CLIENT, x->c->name, MESSAGE_PLAIN(APP_RETURN_UNKNOWN));
 }
 
+static struct message say_new_group(const struct absence_case *x)
+{
+	return MESSAGE(RECOVERED_NEW_GROUP, x->c->name, x->group->name);
+}
+
 static struct message say_too_soon(const struct absence_case *x)
 {
 	return MESSAGE(RECOVERED_TOO_SOON, x->c->name,
@@ -261,6 +283,8 @@ static const struct absence_rule {
 	 say_may_be_idle},
 	{RULE(writer_had_no_input, "worker-without-input"), COMEBACK_UNKNOWN,
 	 say_may_be_idle},
+	{RULE(member_moved_to_new_group, "new-group-each-start"), COMEBACK_UNKNOWN,
+	 say_new_group},
 	{RULE(absence_ended_too_soon, "planted-clients, edited"), COMEBACK_UNKNOWN,
 	 say_too_soon},
 	{RULE(member_was_kept_out, "planted-clients, edited"), COMEBACK_UNKNOWN,

@@ -58,12 +58,18 @@ static void client_read_log(const struct findings *f, const struct application_c
 	free(program.name);
 }
 
-/* "kafka2:9092: Disconnected" */
-static bool line_misses_broker(const struct topology *t, const char *line)
+/* "kafka2:9092: Disconnected", also with the address of the Kafka that the nodes have replaced */
+static bool line_misses_broker(const struct run_header *h, const char *line)
 {
+	const struct topology *t = &h->topology;
 	bool names_broker = false;
 
-	for (size_t i = 0; i < t->len && str_mentions(line, "connect"); i++) {
+	if (!str_mentions(line, "connect"))
+		return false;
+	for (size_t i = 0; i < h->replacement.n_changes; i++)
+		names_broker |= h->replacement.changes[i].kind == REPLACED_ADDRESS &&
+				strstr(line, h->replacement.changes[i].subject);
+	for (size_t i = 0; i < t->len; i++) {
 		char *inside = xasprintf("%s:", t->nodes[i].name),
 		     *outside = xasprintf(":%d", t->nodes[i].broker.port);
 		char *resolved = xasprintf("%s/", t->nodes[i].name);
@@ -80,15 +86,20 @@ static bool line_misses_broker(const struct topology *t, const char *line)
 /* Each client logs that it has lost a broker. That tells something only of one that is stuck: if it gives up at that, or
  * goes on missing a broker when all are back. */
 static bool line_is_of_fault(const struct findings *f, const struct client_problem *p,
-			     const struct node_log_line *line)
+			     const struct node_log_line *line, const char *previous)
 {
-	struct span before = {line->at_ns - CLIENT_REACTS_NS, line->at_ns};
+	/* A client may see a fault before kchaos does. */
+	struct span near = span_within(
+		(struct span){line->at_ns - CLIENT_REACTS_NS, line->at_ns + NS_PER_S},
+		(struct span){f->begin_ns, f->end_ns});
+	/* Python names an exception that nothing has caught below its frames. */
+	bool ends_trace = *previous == ' ' && *line->text != ' ';
 
 	if (p->kind == PROBLEM_NO_FAILOVER ||
-	    !line_misses_broker(&f->run->header.topology, line->text))
+	    !line_misses_broker(&f->run->header, line->text))
 		return false;
 	return p->kind != PROBLEM_NEVER_BACK ||
-	       (cluster_whole_ns(f, before) < span_ns(before) &&
+	       (cluster_whole_ns(f, near) < span_ns(near) && !ends_trace &&
 		!str_mentions(line->text, "crash") && !str_mentions(line->text, "fatal"));
 }
 
@@ -102,7 +113,7 @@ static struct message problem_find_line(const struct findings *f,
 	char *line;
 
 	for (size_t i = 0; i < len && lines[i].at_ns <= when.to_ns; i++)
-		if (!line_is_of_fault(f, p, &lines[i]))
+		if (!line_is_of_fault(f, p, &lines[i], i ? lines[i - 1].text : ""))
 			strbuf_addf(lines[i].at_ns < when.from_ns ? &before : &within,
 				    "%s\n", lines[i].text);
 	line = log_new_error(strbuf_text(&before), strbuf_text(&within),

@@ -279,6 +279,7 @@ static struct client_group *client_group_of(struct captured_client *c, const cha
 	*GROW(c->groups, c->n_groups) = (struct client_group){.name = xstrdup(name),
 							      .session_timeout_ms = -1,
 							      .rebalance_timeout_ms = -1,
+							      .first_join_ns = NEVER,
 							      .last_commit_ns = NEVER};
 	return &c->groups[c->n_groups - 1];
 }
@@ -295,7 +296,7 @@ static void client_add_to_group(struct captured_client *c, const struct capture_
 								    : g->last_commit_ns;
 		return;
 	}
-	g->joins++;
+	g->first_join_ns = g->joins++ ? ns_min(g->first_join_ns, n->at_ns) : n->at_ns;
 	g->session_timeout_ms = (int32_t)n->value;
 	g->rebalance_timeout_ms = (int32_t)n->other;
 	g->has_consumer_protocol = n->request == CAPTURED_GROUP_HEARTBEAT;

@@ -88,7 +88,7 @@ struct client_group {
 	bool is_share_group;
 	uint64_t joins, commits;
 	/* NEVER: none */
-	int64_t last_commit_ns;
+	int64_t first_join_ns, last_commit_ns;
 };
 
 /* Of one topic. Times are those at which the records were first sent. */

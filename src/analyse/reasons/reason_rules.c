@@ -568,7 +568,7 @@ static const struct reason_rule {
 	 "a broker had stopped reporting the topic, and none reported a new one of this name"},
 	{REASON_NO_QUORUM, SIDE_OF_CLUSTER, shows_no_quorum,
 	 "the request needed a controller, an election or a smaller ISR; and too many voters were seen down, or "
-	 "the last leader of the quorum was seen down, was cut off from the majority or said that it did not lead"},
+	 "the quorum's last leader was seen down, cut off from the majority or had resigned"},
 	{REASON_FAILED_LOG_DIR, SIDE_OF_CLUSTER, shows_failed_log_dir,
 	 "the leader, or a replica that it waits for or holds a write for, logged that this partition is in a failed log directory"},
 	{REASON_NO_LEADER, SIDE_OF_CLUSTER, shows_no_leader,
@@ -613,7 +613,7 @@ static const struct reason_rule {
 	{REASON_SLOW_CONSUMER, SIDE_OF_CLIENT, shows_slow_consumer,
 	 "the consumer had a time for each record, and took one record after the other without waiting for any"},
 	{REASON_OTHER_PARTITION, SIDE_OF_CLUSTER, shows_other_partition,
-	 "writes of the same producer to another partition waited for one of these reasons, at the same leader or in the same transaction; or a request of new-client for another partition had no response yet"},
+	 "the producer's writes to another partition waited for one of these reasons, at the same leader or in the same transaction; or new-client still waited for another partition"},
 	{REASON_NO_OFFSET, SIDE_OF_CLIENT, shows_no_offset,
 	 "the partition could be served, and the consumer had reported that it has no valid offset there"},
 	{REASON_STARTED_AT_END, SIDE_OF_CLIENT, shows_start_at_end,

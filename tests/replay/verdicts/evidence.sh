@@ -37,4 +37,13 @@ check "nor said to be gone" grep -qv "worker.py: [^:]*did not come back" <<<"$sc
 
 screen_of live-causes-slow-start
 check "a broker that is killed while it loads its logs is quoted at that" grep -q 'it was still starting, .* after its start; its log says: .*Loading logs from' <<<"$screen"
+
+screen_of two-reasons
+check "the shorter reason of an outage gets its fix, too" grep -q 'Fix: .*offsets.topic.replication.factor.*Fix: .*session.timeout.ms' <<<"$screen"
+
+screen_of thread-dies
+check "an exception that ends a thread is quoted, although it names a broker" grep -q 'Log: SocketDisconnectedError' <<<"$screen"
+
+screen_of new-group-each-start
+check "a reader that works in a new group is not gone" grep -q 'INCONCLUSIVE .*give it a fixed group.id' <<<"$screen"
 exit $bad
