@@ -5,5 +5,6 @@ topics:
 workloads:
   writer: {produce: orders, rate: 20/s, acks: all}
   reader: {consume: orders, config: {reconnect.backoff.ms: 900000, reconnect.backoff.max.ms: 900000, metadata.recovery.strategy: none}}
-phases: [{name: steady, for: 3s}]
+# This phase stays. A run gets as many episodes as the one without faults took, so the first has several.
+phases: [{name: steady, do: [wait: 25s], until: {served: all, timeout: 30s}}]
 expect: [lost: 0]
