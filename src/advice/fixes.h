@@ -122,6 +122,7 @@ struct fix_change {
 	fix_value *find_present;
 };
 
+/* NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the tables give the first members by position */
 struct fix_row {
 	/* `rule` in results.json; NULL: it passes the case on */
 	const char *name;

@@ -6,6 +6,8 @@
 #include "base/str.h"
 #include "model/kafka/kafka_error.h"
 
+#include <inttypes.h>
+
 /* A client that was throttled for less than this share of the time has other troubles. */
 #define THROTTLED_SHARE 0.05
 
@@ -312,7 +314,7 @@ static char *value_fitting_batch(const struct fix_case *c)
 	    !str_to_int(params_text(&topic->config, "max.message.bytes", ""), &limit) ||
 	    c->client->value_bytes >= limit || limit < 8)
 		return NULL;
-	return xasprintf("%lld", (long long)(limit / 8 * 7));
+	return xasprintf("%" PRId64, limit / 8 * 7);
 }
 
 static char *value_range(const struct fix_case *c)

@@ -9,6 +9,8 @@
 #include "model/run/coordinator.h"
 #include "predict/failover_settings.h"
 
+#include <inttypes.h>
+
 /* ---- conditions ---- */
 
 static struct span case_outage_span(const struct fix_case *c)
@@ -363,7 +365,7 @@ static char *value_longer_queue(const struct fix_case *c)
 		    &now) ||
 	    now <= 0 || now > INT32_MAX)
 		return NULL;
-	return xasprintf("%lld", (long long)(now + case_lacking_room(c)));
+	return xasprintf("%" PRId64, now + case_lacking_room(c));
 }
 
 static char *value_running_brokers(const struct fix_case *c)

@@ -135,28 +135,28 @@ static bool sign_of_possible_retry(const struct sign_case *x)
 
 /* Of those that hold, the screen names the one with the most records, and then the earlier row. */
 static const struct sign_row {
-	enum problem_kind kind;
 	/* in results.json */
 	const char *name;
 	bool (*holds)(const struct sign_case *x);
+	enum problem_kind kind;
 	/* MSG_COUNT: the quoted line says it. */
 	enum msg_id seen;
 } sign_rows[] = {
-	{PROBLEM_UNCHECKED_SEND, "refused", sign_of_refusal, MSG_SEEN_REFUSED},
-	{PROBLEM_UNCHECKED_SEND, "ended", sign_of_end, MSG_SEEN_WRITER_ENDED},
-	{PROBLEM_UNCHECKED_SEND, "kafka-fault", sign_of_kafka_fault,
+	{"refused", sign_of_refusal, PROBLEM_UNCHECKED_SEND, MSG_SEEN_REFUSED},
+	{"ended", sign_of_end, PROBLEM_UNCHECKED_SEND, MSG_SEEN_WRITER_ENDED},
+	{"kafka-fault", sign_of_kafka_fault, PROBLEM_UNCHECKED_SEND,
 	 MSG_SEEN_KAFKA_FAULT},
-	{PROBLEM_UNCHECKED_SEND, "unacknowledged", sign_of_silence, MSG_SEEN_SILENCE},
-	{PROBLEM_UNCHECKED_WRITE, "failed-work", sign_of_failed_work,
+	{"unacknowledged", sign_of_silence, PROBLEM_UNCHECKED_SEND, MSG_SEEN_SILENCE},
+	{"failed-work", sign_of_failed_work, PROBLEM_UNCHECKED_WRITE,
 	 MSG_SEEN_STORE_FAILED},
-	{PROBLEM_UNCHECKED_WRITE, "ended", sign_of_end, MSG_SEEN_WRITER_ENDED},
-	{PROBLEM_EARLY_COMMIT, "ended", sign_of_end, MSG_SEEN_READER_ENDED},
-	{PROBLEM_SKIPPED, "failed-work", sign_of_failed_work, MSG_SEEN_WORK_FAILED},
-	{PROBLEM_SKIPPED, "logged", sign_of_log, MSG_COUNT},
-	{PROBLEM_ACKS, "no-acks", sign_of_no_acks, MSG_SEEN_NO_ACKS},
-	{PROBLEM_ACKS, "leader-failed", sign_of_lone_leader, MSG_SEEN_LONE_LEADER},
-	{PROBLEM_RETRIES, "repeated", sign_of_repetition, MSG_SEEN_REPEATED},
-	{PROBLEM_RETRIES, "equal-records", sign_of_possible_retry, MSG_SEEN_IDS_REPEATED},
+	{"ended", sign_of_end, PROBLEM_UNCHECKED_WRITE, MSG_SEEN_WRITER_ENDED},
+	{"ended", sign_of_end, PROBLEM_EARLY_COMMIT, MSG_SEEN_READER_ENDED},
+	{"failed-work", sign_of_failed_work, PROBLEM_SKIPPED, MSG_SEEN_WORK_FAILED},
+	{"logged", sign_of_log, PROBLEM_SKIPPED, MSG_COUNT},
+	{"no-acks", sign_of_no_acks, PROBLEM_ACKS, MSG_SEEN_NO_ACKS},
+	{"leader-failed", sign_of_lone_leader, PROBLEM_ACKS, MSG_SEEN_LONE_LEADER},
+	{"repeated", sign_of_repetition, PROBLEM_RETRIES, MSG_SEEN_REPEATED},
+	{"equal-records", sign_of_possible_retry, PROBLEM_RETRIES, MSG_SEEN_IDS_REPEATED},
 };
 
 /* ---- the records of a problem ---- */

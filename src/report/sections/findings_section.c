@@ -130,12 +130,9 @@ static struct message problem_cause(const struct application_client *c,
 	return p->text;
 }
 
-static void story_add_problem(struct sentences *all, const struct findings *f,
-			      const struct application_client *c,
-			      const struct client_problem *p)
+static struct message problem_headline(const struct application_client *c,
+				       const struct client_problem *p)
 {
-	const struct accepted_finding *accepted = problem_acceptance(f, c, p);
-	struct next_steps steps = next_steps_of_problem(f, c, p);
 	struct message m = c->name;
 
 	if (!p->count)
@@ -151,6 +148,17 @@ static void story_add_problem(struct sentences *all, const struct findings *f,
 			       p->in_deployment == p->count
 				       ? MESSAGE_PLAIN(DEPLOY_ALL)
 				       : MESSAGE(DEPLOY_SHARE, p->in_deployment));
+	return m;
+}
+
+static void story_add_problem(struct sentences *all, const struct findings *f,
+			      const struct application_client *c,
+			      const struct client_problem *p)
+{
+	const struct accepted_finding *accepted = problem_acceptance(f, c, p);
+	struct next_steps steps = next_steps_of_problem(f, c, p);
+	struct message m = problem_headline(c, p);
+
 	if (accepted && accepted->reason)
 		m = MESSAGE(ACCEPTED_REASON, m, accepted->reason);
 	if (accepted)

@@ -1,5 +1,6 @@
 #!/bin/bash
 # `compare` of series that are put together from kept runs.
+# shellcheck disable=SC2317 # check calls the functions
 # shellcheck source=tests/replay/lib/kept_lib.sh
 . "$(dirname "$0")/../lib/kept_lib.sh"
 

@@ -555,7 +555,7 @@ LOOP_TEST(only_python_is_told_the_names_of_python, 2)
 	clients[0].library = libraries[_i];
 	m = library_advice(&(struct application_client){.seen = clients},
 			   &(struct client_problem){.kind = PROBLEM_UNCHECKED_SEND});
-	ck_assert_int_eq(strstr(m.en, "on_delivery") != NULL, _i);
+	ck_assert_int_eq(m.en && strstr(m.en, "on_delivery"), _i);
 }
 
 /* Ids go to the topic `orders`, which the group `worker` reads, and then to a database. */
@@ -761,6 +761,7 @@ LOOP_TEST(nestjs_is_told_only_calls_that_its_client_makes, 3)
 	m = library_advice(&(struct application_client){.seen = clients,
 							.framework = FRAMEWORK_NESTJS},
 			   &(struct client_problem){.kind = PROBLEM_CRASH});
+	ck_assert_ptr_nonnull(m.en);
 	ck_assert_msg(strstr(m.en, words[_i]), "%s", m.en);
 }
 
