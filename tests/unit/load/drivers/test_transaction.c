@@ -1,4 +1,5 @@
 /* Transactional producers, against the mock cluster. It knows transactions, but no isolation: all records are visible. */
+#include "await.h"
 #include "base/mem.h"
 #include "load/drivers/sender.h"
 #include "load_kit.h"
@@ -481,6 +482,7 @@ static void commit_places(void)
 TEST(a_new_client_goes_on_where_the_coordinator_says)
 {
 	int before = 0, at = 0;
+	int64_t earlier;
 	struct bench_rows t;
 	struct consumed *read;
 	size_t n;
@@ -492,7 +494,10 @@ TEST(a_new_client_goes_on_where_the_coordinator_says)
 	mock_errors(&bench.mock, MOCK_TXN_OFFSET_COMMIT, 1,
 		    RD_KAFKA_RESP_ERR_INVALID_PRODUCER_EPOCH);
 	bench_await_total(&bench, "c", (struct bench_counts){.rejected = 1});
-	bench_await(&bench, "c", (struct bench_counts){.acked = 100});
+	earlier = bench_counts(&bench, "c").acked;
+	/* more than one partition holds */
+	AWAIT(4 * (bench_counts(&bench, "c").acked - earlier) >
+	      3 * bench_counts(&bench, "w").sent);
 	ck_assert_int_eq(bench_end(&bench, 10000), 0);
 	t = bench_asked(&bench, "c", 0);
 	ck_assert_int_eq(t.at[t.len - 1].partition, 1); /* the second client */
