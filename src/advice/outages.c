@@ -497,6 +497,22 @@ static void advise_on_patience(struct advice_search *s, const struct failed_outa
 				       .client = o->workload, .when = {0, o->limit_ns}});
 }
 
+/* A workload that is slow throughout has a short outage now and then. That is not why its share is low. */
+static bool outages_are_incidental(const struct advice_search *s, size_t workload,
+				   const struct failed_outage *all, size_t len)
+{
+	const struct scheduled_load *d = advice_load(s, workload);
+	double out_ns = 0;
+
+	if (!expect_is(s->x, EXPECT_OF_SHARE) ||
+	    expectation_target(s->f, s->x) != ANY_PARTITION)
+		return false;
+	for (size_t i = 0; i < len; i++)
+		out_ns += (double)all[i].ns;
+	return 4 * out_ns * (double)d->due <
+	       (double)span_ns(s->scope) * (double)(d->due - d->served);
+}
+
 void advise_on_outages(struct advice_search *s)
 {
 	bool wants_more = !params_get(&s->x->params, expect_is(s->x, EXPECT_WANTS_MORE)
@@ -506,9 +522,14 @@ void advise_on_outages(struct advice_search *s)
 	struct failed_outage *all = NULL;
 	size_t len = 0;
 
-	for (size_t i = 0; i < s->plan->n_workloads; i++)
+	for (size_t i = 0; i < s->plan->n_workloads; i++) {
+		size_t first = len;
+
 		if (advice_is_about(s, i) && advice_load_fails(s, i))
 			advice_add_outages(s, i, &all, &len);
+		if (len > first && outages_are_incidental(s, i, all + first, len - first))
+			len = first;
+	}
 	if (len)
 		qsort(all, len, sizeof(*all), advice_longest_first);
 	for (size_t i = 0; i < len && i < OUTAGES_EXAMINED; i++) {

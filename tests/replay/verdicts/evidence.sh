@@ -46,4 +46,8 @@ check "an exception that ends a thread is quoted, although it names a broker" gr
 
 screen_of new-group-each-start
 check "a reader that works in a new group is not gone" grep -q 'INCONCLUSIVE .*give it a fixed group.id' <<<"$screen"
+
+screen_of near-limit-short-outage
+check "one short outage does not explain a load that is late throughout" grep -q 'Fix: add brokers or bandwidth' <<<"$screen"
+check "and gets no fix" grep -qv 'backoff of followers' <<<"$screen"
 exit $bad
