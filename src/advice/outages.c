@@ -513,12 +513,10 @@ static bool outages_are_incidental(const struct advice_search *s, size_t workloa
 	       (double)span_ns(s->scope) * (double)(d->due - d->served);
 }
 
-void advise_on_outages(struct advice_search *s)
+/* The longest first. Caller frees. */
+static struct failed_outage *advice_failed_outages(const struct advice_search *s,
+						   size_t *out_len)
 {
-	bool wants_more = !params_get(&s->x->params, expect_is(s->x, EXPECT_WANTS_MORE)
-							     ? "at_most"
-							     : "at_least");
-	int64_t left_ns = 0;
 	struct failed_outage *all = NULL;
 	size_t len = 0;
 
@@ -532,6 +530,19 @@ void advise_on_outages(struct advice_search *s)
 	}
 	if (len)
 		qsort(all, len, sizeof(*all), advice_longest_first);
+	*out_len = len;
+	return all;
+}
+
+void advise_on_outages(struct advice_search *s)
+{
+	bool wants_more = !params_get(&s->x->params, expect_is(s->x, EXPECT_WANTS_MORE)
+							     ? "at_most"
+							     : "at_least");
+	int64_t left_ns = 0;
+	size_t len;
+	struct failed_outage *all = advice_failed_outages(s, &len);
+
 	for (size_t i = 0; i < len && i < OUTAGES_EXAMINED; i++) {
 		int64_t ns = advise_on_outage(s, &all[i]);
 
