@@ -6,6 +6,7 @@
 #include "cluster/log_dirs.h"
 #include "cluster/project.h"
 #include "cluster/reach.h"
+#include "compose/port_reservation.h"
 #include "compose/variable_names.h"
 #include "model/run/peculiar_setup.h"
 #include "nodes/container_habits.h"
@@ -122,6 +123,7 @@ static void docker_free(struct cluster *c)
 	char *engine, *run_id;
 
 	docker_lock_free(d->lock);
+	port_reservations_free(d->kept_ports);
 	docker_restore_addresses(d);
 	/* Both are our copies, though the public struct lends them. */
 	memcpy(&engine, &d->opts.engine, sizeof(engine));
@@ -253,6 +255,21 @@ static void give_up_engine(struct cluster *c, int32_t host, bool is)
 	pool_give_up(engines_pool(&docker_cluster_of(c)->engines, host), is);
 }
 
+void docker_keep_ports(struct docker_cluster *d)
+{
+	const struct topology *t = &d->base.topology;
+
+	if (!d->kept_ports)
+		d->kept_ports = port_reservations_new(false);
+	for (const struct node *n = t->nodes; n < t->nodes + t->len; n++) {
+		if (n->broker.port)
+			port_reservations_keep(d->kept_ports, (uint16_t)n->broker.port);
+		if (n->controller.port)
+			port_reservations_keep(d->kept_ports,
+					       (uint16_t)n->controller.port);
+	}
+}
+
 /* The image of a node that is there is there, too. */
 static int lock_attached(struct docker_cluster *d, struct err *e)
 {
@@ -286,6 +303,8 @@ static int docker_lock_project(struct cluster *c, const char *dir, bool is_succe
 
 	docker_unlock_project(c);
 	d->lock = docker_lock_new(c->topology.project, dir, is_successor);
+	if (!d->compose)
+		docker_keep_ports(d);
 	return d->compose && !c->is_taken_over
 		       ? 0
 		       : lock_attached(d, e); /* else docker_up() begins */

@@ -46,11 +46,15 @@ struct docker_cluster {
 	} * published; /* of two listeners of each node, while their own addresses are used; or NULL */
 	/* NULL: other processes need not see that the cluster is in use */
 	struct docker_lock *lock;
+	struct port_reservations *kept_ports; /* of docker_keep_ports(), or NULL */
 };
 
 /* ---- docker_cluster.c: what every call for a node needs ---- */
 
 struct docker_cluster *docker_cluster_of(struct cluster *c);
+
+/* For nodes that were running before: no other kchaos takes their ports while a fault has them down. */
+void docker_keep_ports(struct docker_cluster *d);
 
 /* Of the engine that the node is on. */
 struct engine_pool *docker_pool(struct docker_cluster *d, const struct node *n);

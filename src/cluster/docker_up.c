@@ -108,6 +108,7 @@ static int startup_reuse_cluster(struct startup *u, struct err *e)
 	}
 	topology_release(&c->topology);
 	c->topology = found;
+	docker_keep_ports(u->cluster);
 	(void)progress_report(u->progress, "already up");
 	return 1;
 }

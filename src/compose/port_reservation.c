@@ -132,6 +132,13 @@ bool port_reservations_take(struct port_reservations *c, const char *ip, uint16_
 	return port_reservation_add(c, ip, port, NULL);
 }
 
+void port_reservations_keep(struct port_reservations *c, uint16_t port)
+{
+	if (!find_port(c, port))
+		*GROW(c->items, c->len) = (struct claim){
+			.port = port, .held = -1, .name = os_claim_port(port)};
+}
+
 static struct claim *port_reservation_find_variable(const struct port_reservations *c,
 						    const char *variable)
 {

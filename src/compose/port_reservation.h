@@ -40,6 +40,9 @@ bool port_has_listener(uint16_t port);
 /* Lets go of the socket, if there is one, so that the engine can bind the port. */
 void port_reservations_hand_over(struct port_reservations *c, uint16_t port);
 
+/* Only the name, for the port of a container that runs already. Another kchaos may have the name, which does as well. */
+void port_reservations_keep(struct port_reservations *c, uint16_t port);
+
 /* Is it ours already? */
 bool port_reservations_has(const struct port_reservations *c, uint16_t port);
 
