@@ -237,7 +237,7 @@ run:                                    ## set up, build, and run the first scen
 
 test:                                   ## set up; run unit tests, a sample of the kept runs (ALL_KEPT=1: all), and short tests on real clusters
 ifeq ($(SYSTEM),Linux)
-	$(Q)echo "make: on two cores the tests take $(if $(ALL_KEPT),6 to 15,3 to 4) minutes, and the first build 2 to 3 more"
+	$(Q)echo "make: on two cores the tests take $(if $(ALL_KEPT),6 to 15,2 to 3) minutes, and the first build 2 to 3 more"
 	$(call prepare,test)
 	$(call run_tests,test)
 else

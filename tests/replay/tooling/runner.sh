@@ -99,7 +99,14 @@ chmod +x build/release/unit tests/replay/some/one.sh
 script after alone '[ -e replayed ] && echo "ok - alone"'
 script loaded '' 'sleep 0.3; touch loaded; echo "ok - loaded"'
 sed -i 's/ all / test /' tests/live/parts.txt
-check "replays run beside a cluster, unless that needs the machine" ends 0 "4 passed, 0 failed, 0 skipped" test
+ALL_KEPT=1 check "replays of all runs end before a test that judges times" ends 0 "4 passed, 0 failed, 0 skipped" test
+rm loaded replayed
+: >tests/live/parts.txt
+script loaded alone 'touch loaded; echo "ok - loaded"'
+sed -i 's/ all / test /' tests/live/parts.txt
+ALL_KEPT='' check "those of the sample go on beside it" ends 0 "3 passed, 0 failed, 0 skipped" test
+printf '#!/bin/sh\n[ "$DOCKER_HOST" = unix:///dev/null ] && echo "ok - none"\n' >tests/replay/some/one.sh
+check "and cannot start a container" ends 0 "1 passed, 0 failed, 0 skipped" replay
 
 # ---- what has passed ----
 

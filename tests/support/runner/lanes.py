@@ -17,6 +17,7 @@ from dataclasses import dataclass
 from parts import BUILD, TOP, Part
 
 LANES = int(os.environ.get("LANES", "2"))
+TAKES_ALL_KEPT = bool(os.environ.get("ALL_KEPT"))
 IS_VERBOSE = bool(os.environ.get("V"))
 # Parts without a cluster make and remove many small files, which costs less here than on a disk.
 IN_MEMORY = "/dev/shm"
@@ -53,6 +54,8 @@ def environment_of(part: Part) -> dict[str, str]:
     is_foreign = re.search("confluentinc|bitnami", environment.get("KAFKA_IMAGE", ""))
     if part.group in ("unit", "replay") or ("apache" in part.needs and is_foreign):
         environment.pop("KAFKA_IMAGE", None)
+    if part.group == "replay":  # a container would take the CPU from a test that judges times
+        environment["DOCKER_HOST"] = f"unix://{os.devnull}"
     if part.group in ("unit", "replay") and has_room_in_memory():
         environment = {"TMPDIR": IN_MEMORY, "TEMP": IN_MEMORY, **environment}  # the library check reads TEMP
     return environment
@@ -173,17 +176,17 @@ def run_stages(stages: Stages, chosen: list[Part]) -> None:
     def of(*groups: str) -> list[Part]:
         return [part for part in chosen if part.group in groups]
 
-    def run_clusters(stage: list[Part]) -> None:
-        stages.run("one cluster at a time", [part for part in stage if part.is_alone], 1)
-        stages.run("side by side", [part for part in stage if not part.is_alone], LANES)
-
     here = [part for part in chosen if part not in of("unit", "replay", "hosts")]
-    beside_replays = [part for part in here if part.target == "test" and not part.is_alone]
+    short = [part for part in here if part.target == "test"]
+    slow = [part for part in here if part not in short]
     replays = stages.begin(of("replay"), LANES + 1)
-    stages.run("unit tests", of("unit"), 1)
-    run_clusters(beside_replays)
+    stages.run("unit tests and small clusters", [*of("unit"), *(part for part in short if not part.is_alone)], LANES + 1)
+    if TAKES_ALL_KEPT:  # their reports keep the disk busy for minutes
+        stages.finish("the last replays", replays)
+    stages.run("one cluster at a time", [part for part in short if part.is_alone], 1)
     stages.finish("the last replays", replays)
-    run_clusters([part for part in here if part not in beside_replays])
+    stages.run("one cluster at a time", [part for part in slow if part.is_alone], 1)
+    stages.run("side by side", [part for part in slow if not part.is_alone], LANES)
     run_on_hosts(stages, of("hosts"))
 
 

@@ -60,7 +60,7 @@ class Part:
         return [self.script, *paths, *(cluster for path in paths for cluster in clusters_of(Path(path)))]
 
 
-UNIT = Part("", "test")
+UNIT = Part("", "test", 40)
 
 
 def replay_scripts() -> list[Part]:
