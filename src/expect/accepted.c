@@ -14,6 +14,17 @@ void evaluation_accept(struct evaluation *j, struct measured_value *r)
 	r->observed = MESSAGE(ACCEPTED_BUG, r->observed);
 }
 
+void evaluation_add_requests(struct evaluation *j, struct measured_value *r,
+			     enum anomaly anomaly, struct doubt doubt)
+{
+	if (r->value > r->limit && findings_accept_problems(j->f, anomaly))
+		evaluation_accept(j, r);
+	if (r->value <= r->limit)
+		r->caveat = doubt.code ? caveat_new(doubt.code, doubt.text)
+				       : evaluation_scope_caveat(j);
+	evaluation_add(j, r);
+}
+
 void sentence_add_accepted(struct message *sentence, const struct findings *f)
 {
 	const struct application *a = subject_of_capture(f).application;

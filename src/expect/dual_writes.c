@@ -58,12 +58,7 @@ static void evaluate_dual_writes(struct evaluation *j, struct message *expected)
 				     : MESSAGE_PLAIN(DUAL_WRITES_ONE_PLACE);
 	else
 		r.observed = MESSAGE(DUAL_WRITES_SEEN, n);
-	if (r.value > r.limit && findings_accept_problems(j->f, ANOMALY_DUAL_WRITE))
-		evaluation_accept(j, &r);
-	if (r.value <= r.limit)
-		r.caveat = doubt.code ? caveat_new(doubt.code, doubt.text)
-				      : evaluation_scope_caveat(j);
-	evaluation_add(j, &r);
+	evaluation_add_requests(j, &r, ANOMALY_DUAL_WRITE, doubt);
 }
 
 static const struct field dual_writes_fields[] = {

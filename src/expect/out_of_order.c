@@ -23,12 +23,7 @@ static void evaluate_out_of_order(struct evaluation *j, struct message *expected
 		doubt = (struct doubt){CODE_NOT_MEASURED, message_make(obstacle, NULL)};
 	r.value = (double)n;
 	r.observed = MESSAGE(OUT_OF_ORDER_SEEN, n);
-	if (r.value > r.limit && findings_accept_problems(j->f, ANOMALY_OUT_OF_ORDER))
-		evaluation_accept(j, &r);
-	if (r.value <= r.limit)
-		r.caveat = doubt.code ? caveat_new(doubt.code, doubt.text)
-				      : evaluation_scope_caveat(j);
-	evaluation_add(j, &r);
+	evaluation_add_requests(j, &r, ANOMALY_OUT_OF_ORDER, doubt);
 }
 
 static const struct field out_of_order_fields[] = {
