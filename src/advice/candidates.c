@@ -178,7 +178,7 @@ bool fix_is_proven(struct proportion controls, size_t passes, size_t tried)
 {
 	enum { LEAST_ROUNDS = 3 };
 	double weight = (double)(tried * (tried + 1)) / 2 *
-			sqrt(fmax((double)passes / LEAST_ROUNDS, 1));
+			sqrt(fmax((double)passes / (double)LEAST_ROUNDS, 1));
 
 	return fisher_p_rarer(controls, (struct proportion){0, passes}) * weight <=
 	       SIGNIFICANCE * (1 + 1e-9);
