@@ -31,6 +31,7 @@ check "only the phases in which the controller changed have a fail-over" compare
 		"whole run", "orderly restart", "a coordinator dies", "no majority"]'
 check "a record that ids and capture saw lost counts once" compared \
 	'[v["value"] for v in numbers["whole run"]["lost in all"]["of"]] == [852, 0]'
+check "requests get no row of acknowledged records" compared '"acknowledged and lost" not in numbers["whole run, http users"]'
 check "the changed settings of the project are named" compared \
 	'settings["service api: ACKS"] == ["1", "all"] and settings["service api: IDEMPOTENCE"] == ["false", "true"]'
 

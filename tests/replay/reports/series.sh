@@ -42,6 +42,9 @@ check "nor a single run" compares 2 'name only series' whole shop-fails
 place fixed/{A1,A2,A3,A4,A5,A6}=shop-fails fixed/{B1,B2,B3,B4,B5,B6}=shop-passes
 check "six runs of each decide" compares 0 'better: verdict, lost' fixed
 
+place equal/{A1,A2,B1,B2}=shop-passes
+check "the chart of equal variants shows a value that is not 0" compares 0 'longest outage of users \(• a run.* A \| ●\| .* B \| ●\|' equal
+
 # hunt FOLDER SHARD KILLS PAUSES [FOUND]
 hunt() {
 	mkdir "$1"
