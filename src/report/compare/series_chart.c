@@ -43,7 +43,7 @@ static const char *chart_cell(const struct pooled_value *p, double most, long ce
 	const char *sign = " ";
 
 	for (size_t i = 0; i < p->n && *sign != '>'; i++)
-		if (lround(p->of[i].at / most * DOT_CELLS) == cell)
+		if (lround(p->of[i].at / most * (double)DOT_CELLS) == cell)
 			sign = p->of[i].is_unended ? ">" : *sign == ' ' ? "•" : "●";
 	return sign;
 }
@@ -107,7 +107,8 @@ static void plot_text(struct dot_plot *p, double x, const char *anchor, const ch
 /* 1, 2 or 5 times a power of ten. */
 static double plot_tick_step(double most)
 {
-	double least = fmax(most / PLOT_TICKS, 1), power = pow(10, floor(log10(least)));
+	double least = fmax(most / (double)PLOT_TICKS, 1),
+	       power = pow(10, floor(log10(least)));
 
 	return power * (least <= power       ? 1
 			: least <= 2 * power ? 2
@@ -117,7 +118,7 @@ static double plot_tick_step(double most)
 
 static double plot_x(double value, double end)
 {
-	return PLOT_LEFT + value / end * (PLOT_WIDTH - PLOT_LEFT - PLOT_RIGHT);
+	return (double)PLOT_LEFT + value / end * (PLOT_WIDTH - PLOT_LEFT - PLOT_RIGHT);
 }
 
 /* The dots of a variant are staggered, so that equal ones stay apart. */
