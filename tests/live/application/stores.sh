@@ -74,7 +74,7 @@ emptied() {
 	check_stores --topic orders
 	check "a database that comes back empty fails" is $rc 1 "$name"
 	check "it is blamed, and not its client: $(problems False)" test "$(problems False)" = mariadb:emptied-store
-	check "with the fault that emptied it" says "lost in 'database fails' not"
+	check "with the fault that emptied it" says "lost in 'database( mariadb)? fails' not"
 }
 
 two_records() {
