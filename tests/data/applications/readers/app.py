@@ -39,9 +39,17 @@ class Handler(BaseHTTPRequestHandler):
         self.end_headers()
 
 
+def new_producer():
+    return confluent_kafka.Producer({**KAFKA, "enable.idempotence": True})
+
+
 def deliver():
+    global producer
     while True:
-        producer.poll(1)
+        try:
+            producer.poll(1)
+        except confluent_kafka.KafkaException:  # A fatal error ends an idempotent producer.
+            producer = new_producer()
 
 
 def keep_in_postgres(event):
@@ -80,7 +88,7 @@ def process(order, event):
 
 
 if role == "api":
-    producer = confluent_kafka.Producer({**KAFKA, "enable.idempotence": True})
+    producer = new_producer()
     Thread(target=deliver, daemon=True).start()
     Thread(target=ThreadingHTTPServer(("", 8080), Handler).serve_forever, daemon=True).start()
 consumer = confluent_kafka.Consumer({**KAFKA, "group.id": role, "auto.offset.reset": "earliest", "enable.auto.offset.store": False,

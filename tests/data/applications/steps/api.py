@@ -7,13 +7,14 @@ from queue import Queue
 from threading import Thread
 
 import pg8000.native
-from confluent_kafka import Producer
+from confluent_kafka import KafkaException, Producer
 
 with pg8000.native.Connection("postgres", host="db", password="example-password") as db:
     db.run("select from invoices")
 time.sleep(1)
 token = "token-of-test-" + secrets.token_hex(8)
-producer = Producer({"bootstrap.servers": "kafka:9092", "reconnect.backoff.max.ms": 1000, "enable.idempotence": True})
+settings = {"bootstrap.servers": "kafka:9092", "reconnect.backoff.max.ms": 1000, "enable.idempotence": True}
+producer = Producer(settings)
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -40,4 +41,7 @@ class Handler(BaseHTTPRequestHandler):
 
 Thread(target=ThreadingHTTPServer(("", 8080), Handler).serve_forever, daemon=True).start()
 while True:
-    producer.poll(1)
+    try:
+        producer.poll(1)
+    except KafkaException:  # A fatal error ends an idempotent producer.
+        producer = Producer(settings)
