@@ -68,6 +68,11 @@ static bool if_keeps_failing(const struct fix_case *c)
 	return c->problem->keeps_failing;
 }
 
+static bool if_error_was_fatal(const struct fix_case *c)
+{
+	return c->problem->has_fatal_error;
+}
+
 static bool if_has_exactly_once(const struct fix_case *c)
 {
 	return library_words_of(c->application)->exactly_once != NULL;
@@ -338,6 +343,7 @@ static const struct fix_row application_fix_rows[] = {
 	{"reassign-sooner", PROBLEM(NEVER_BACK), RANK_DECIDES, {if_task_had_no_worker}, {if_task_failed},
 		SAYS(APP_CHANGE_REASSIGN), COSTS(COST_REASSIGN)},
 	{"new-producer", PROBLEM(NEVER_BACK), RANK_DECIDES, {if_python_was_refused}, .say = say_new_producer},
+	{"replace-client", PROBLEM(CRASH), RANK_DECIDES, {if_error_was_fatal}, SAYS(APP_CHANGE_REPLACE_CLIENT)},
 	{"flush-on-sigterm", ANY_PROBLEM, RANK_DECIDES, {if_only_in_deployment, if_of_writer}, {if_task}, SAYS(DEPLOY_FIX_WRITER)},
 	{"finish-on-sigterm", ANY_PROBLEM, RANK_DECIDES, {if_only_in_deployment}, {if_of_writer, if_task}, SAYS(DEPLOY_FIX_READER)},
 

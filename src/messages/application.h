@@ -273,6 +273,8 @@
 	  "сделайте обработку повторяемой, например уникальным ключом по идентификатору") \
 	X(APP_CHANGE_CATCH, "handle the error and try again: {0}", "обработайте ошибку и повторите попытку: {0}") \
 	X(APP_CHANGE_CATCH_ANY, "handle errors of Kafka and try again", "обрабатывайте ошибки Kafka и повторяйте попытку") \
+	X(APP_CHANGE_REPLACE_CLIENT, "create a new client after a fatal error, and send its unconfirmed records again, which may duplicate them", \
+	  "после фатальной ошибки создайте нового клиента и отправьте неподтверждённые записи заново; возможны дубликаты") \
 	X(APP_CHANGE_BOOTSTRAP, "list several brokers in {0}", "перечислите несколько брокеров в {0}") \
 	X(APP_CHANGE_GO_ON, "keep the loop running after an error, or exit so that it is restarted: {0}", \
 	  "продолжайте цикл после ошибки или завершайте процесс, чтобы его перезапустили: {0}") \

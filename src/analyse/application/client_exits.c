@@ -6,18 +6,30 @@
 #include "analyse/application/subject.h"
 #include "analyse/cluster/exits.h"
 #include "base/str.h"
+#include "model/kafka/log_format.h"
 #include "model/plan/action.h"
 #include "model/run/bootstrap_failure.h"
+
+/* librdkafka warns of unsent records whatever has ended the program. */
+static bool exit_line_is_routine(const char *line)
+{
+	enum line_level level = line ? log_librdkafka_level(line) : LINE_HAS_NO_LEVEL;
+
+	return level == LINE_IS_INFO || level == LINE_IS_WARNING;
+}
 
 /* A stack trace does not count, because it passes through the client whatever has failed. Its lines are indented, except
  * those after Go's "panic: ". */
 bool exit_mentions_kafka(const struct exit_finding *x)
 {
-	const char *last = x->last_message ? x->last_message : x->cause;
+	const char *last = x->last_message && !exit_line_is_routine(x->last_message)
+				   ? x->last_message
+				   : x->cause;
 	bool does = str_mentions(last, "kafka") || str_mentions(last, "broker");
 
 	for (size_t i = 0; i < x->log.len && !(last && str_starts(last, "panic: ")); i++)
 		does |= x->log.items[i][0] != ' ' &&
+			!exit_line_is_routine(x->log.items[i]) &&
 			str_mentions(x->log.items[i], "kafka");
 	return does;
 }
@@ -178,6 +190,7 @@ static void client_add_exit(const struct findings *f, struct application_client 
 		m = MESSAGE_OF(row->message, m);
 	p = client_add_problem(c, row->kind, 0, m);
 	p->is_risk = row->is_risk;
+	p->has_fatal_error = end->cause && log_line_ends_client(end->cause);
 	p->is_outside_kafka = row->is_outside_kafka ||
 			      (row->is_risk &&
 			       exit_is_during(f, end, ACTION_FAILS_DATABASE));

@@ -134,15 +134,31 @@ static bool crash_line_joins_traces(const char *line)
 	       str_starts(line, "The above exception was");
 }
 
+/* librdkafka's threads go on logging while a program ends with an exception. l->len: it did not end so. */
+static size_t crash_find_last_exception(const struct text_list *l)
+{
+	size_t i = crash_message_before(l, l->len);
+
+	while (i < l->len && log_librdkafka_level(l->items[i]) != LINE_HAS_NO_LEVEL)
+		i = crash_message_before(l, i);
+	if (i < l->len &&
+	    (log_line_is_exception(l->items[i]) || crash_ends_traceback(l, i)))
+		return i;
+	return l->len;
+}
+
 /* A last message without a level counts, as that of Go's log.Fatal(). l->len: none. */
 static size_t crash_find_error(const struct text_list *l)
 {
+	size_t exception = crash_find_last_exception(l);
 	bool is_last = true;
 
 	for (size_t i = l->len; i-- > 0;)
 		if (str_starts(l->items[i], "panic: ") ||
 		    str_starts(l->items[i], "fatal error: "))
 			return i;
+	if (exception < l->len)
+		return exception;
 	for (size_t i = l->len; (i = crash_message_before(l, i)) < l->len;) {
 		bool is_go_frame = i + 1 < l->len && strstr(l->items[i + 1], ".go:") &&
 				   l->items[i + 1][0] == '\t';

@@ -90,7 +90,7 @@ static bool log_word_stands_out(const char *line, const char *word, size_t n)
 
 static enum line_level log_text_level(const char *line)
 {
-	enum line_level level = LINE_HAS_NO_LEVEL;
+	enum line_level level = log_librdkafka_level(line);
 
 	for (const char *at = line;
 	     *at && at - line < LEVEL_WITHIN && level == LINE_HAS_NO_LEVEL;) {
@@ -103,6 +103,22 @@ static enum line_level log_text_level(const char *line)
 		at += n ? n : 1;
 	}
 	return level;
+}
+
+/* Its digit is the level of syslog. */
+enum line_level log_librdkafka_level(const char *line)
+{
+	if (line[0] != '%' || !isdigit((unsigned char)line[1]) || line[2] != '|')
+		return LINE_HAS_NO_LEVEL;
+	if (line[1] == '4')
+		return LINE_IS_WARNING;
+	return line[1] < '4' ? LINE_IS_ERROR : LINE_IS_INFO;
+}
+
+bool log_line_ends_client(const char *line)
+{
+	return strstr(line, "Local: Fatal error") || strstr(line, "KafkaError{FATAL") ||
+	       (log_librdkafka_level(line) == LINE_IS_ERROR && strstr(line, "|FATAL|"));
 }
 
 enum line_level log_line_level(const char *line)

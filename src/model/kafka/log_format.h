@@ -11,6 +11,12 @@
 enum line_level { LINE_HAS_NO_LEVEL, LINE_IS_INFO, LINE_IS_WARNING, LINE_IS_ERROR };
 enum line_level log_line_level(const char *line);
 
+/* Of a line that librdkafka writes by itself, such as "%4|1700000000.123|TERMINATE|..."; other lines have none. */
+enum line_level log_librdkafka_level(const char *line);
+
+/* Does it name the error after which a client of librdkafka refuses all calls? */
+bool log_line_ends_client(const char *line);
+
 /* Of JSON or logfmt: the text or number of the first of `keys` that has one, at any depth. NULL ends the keys.
  * NULL: there is none. Caller frees. */
 char *log_line_field(const char *line, const char *const *keys);

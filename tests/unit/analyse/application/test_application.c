@@ -321,6 +321,19 @@ TEST(a_crash_while_the_database_fails_is_not_blamed_on_kafka)
 	ck_assert(story_has("crash during a fault"));
 }
 
+TEST(a_warning_of_librdkafka_does_not_blame_a_crash_on_kafka)
+{
+	static char warning[] = "%4|1.2|TERMINATE|rdkafka#producer-1| 3 messages";
+	static char *log[] = {warning};
+
+	add_pause(50, 140, true);
+	add_exit(52, 1, "KeyError: 'id'");
+	exit_found.last_message = warning;
+	exit_found.log = (struct text_list){.items = log, .len = 1};
+	assert_problems("api: crash");
+	ck_assert(story_has("crash during a fault"));
+}
+
 LOOP_TEST(an_exit_before_the_faults_is_not_blamed_on_kafka, 2)
 {
 	run.header.replacement.nodes = _i ? 3 : 0;

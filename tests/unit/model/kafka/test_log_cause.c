@@ -1,5 +1,6 @@
 /* Which line of a log tells why a program ended. */
 #include "model/kafka/log_cause.h"
+#include "model/kafka/log_format.h"
 
 #include "base/mem.h"
 #include "base/str.h"
@@ -57,6 +58,10 @@ static const struct {
 	 "[Nest] 1 ERROR [Server] lost\\x07"},
 	{"TypeError: fetch failed\n    at a {\n  [cause]: Error: refused\n}\n\nNode.js v20\nnpm ERR! code 1\n",
 	 "TypeError: fetch failed; caused by: Error: refused"},
+	{"Traceback (most recent call last):\n  File \"a.py\"\nKeyError: 2\n%3|1.2|FAIL|rdkafka#consumer-1| refused\n%4|1.3|TERMINATE|rdkafka#producer-2| 290 messages\n",
+	 "KeyError: 2"},
+	{"%3|1.2|FAIL|rdkafka#consumer-1| refused\n%6|1.3|FAIL|rdkafka#consumer-1| Disconnected\n",
+	 "%3|1.2|FAIL|rdkafka#consumer-1| refused"},
 	{"a banner\n1 INFO no ERROR so far\n", NULL},
 	{"", NULL},
 };
@@ -67,6 +72,16 @@ LOOP_TEST(a_crash_quotes_its_last_error_and_the_root, ARRAY_LEN(crashes))
 
 	ck_assert_pstr_eq(quote, crashes[_i].quote);
 	free(quote);
+}
+
+TEST(only_a_fatal_error_ends_a_client)
+{
+	ck_assert(
+		log_line_ends_client("KafkaError{FATAL,code=FENCED_INSTANCE_ID,val=82"));
+	ck_assert(log_line_ends_client("Error: Local: Fatal error"));
+	ck_assert(log_line_ends_client("%0|1.2|FATAL|rdkafka#producer-1| fenced"));
+	ck_assert(!log_line_ends_client("KafkaError{code=_MSG_TIMED_OUT,val=-192"));
+	ck_assert(!log_line_ends_client("12:00|FATAL|no such table"));
 }
 
 LOOP_TEST(a_log_may_be_cut_anywhere, ARRAY_LEN(crashes))
