@@ -329,20 +329,27 @@ int admin_create_topics(struct cluster *c, const struct plan *plan, int64_t time
 	return 0;
 }
 
-int admin_ensure_topic(struct cluster *c, const char *name, const struct topic_plan *like,
+struct topic_plan admin_usual_topic(const struct cluster *c)
+{
+	size_t brokers = topology_brokers(cluster_topology(c));
+
+	return (struct topic_plan){.partitions = 3,
+				   .replication = brokers < 3 ? (int)brokers : 3};
+}
+
+int admin_ensure_topic(struct cluster *c, const char *name, struct topic_plan like,
 		       struct err *e)
 {
 	const int64_t timeout_ns = 60 * NS_PER_S;
-	struct topic_plan t = *like;
 	bool exists = false;
 	int rc = admin_has_topic(c, name, timeout_ns, &exists, e);
 
 	if (rc < 0 || exists)
 		return rc;
-	t.name = xstrdup(name);
-	rc = admin_create_topics(c, &(struct plan){.topics = &t, .n_topics = 1},
+	like.name = xstrdup(name);
+	rc = admin_create_topics(c, &(struct plan){.topics = &like, .n_topics = 1},
 				 timeout_ns, NULL, e);
-	free(t.name);
+	free(like.name);
 	return rc < 0 ? -1 : 1;
 }
 

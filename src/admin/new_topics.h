@@ -17,8 +17,10 @@
 int admin_create_topics(struct cluster *c, const struct plan *plan, int64_t timeout_ns,
 			const char **out_foreign /* or NULL */, struct err *e);
 
+/* For a topic of the user that no scenario describes. */
+struct topic_plan admin_usual_topic(const struct cluster *c);
 /* Creates a topic of the user unless it exists, and returns 1 if it did. */
-int admin_ensure_topic(struct cluster *c, const char *name, const struct topic_plan *like,
+int admin_ensure_topic(struct cluster *c, const char *name, struct topic_plan like,
 		       struct err *e);
 /* Lets the brokers create it with their defaults, if they do that, and waits a few seconds for its leaders. */
 void admin_auto_create_topic(struct cluster *c, const char *name);

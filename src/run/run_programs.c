@@ -69,9 +69,7 @@ static int program_topic_create(struct running_scenario *r, const char *name,
 	const struct plan *plan = r->plan;
 	char *renamed = xasprintf("%s%s", plan->prefix ? plan->prefix : "", name);
 	const struct topic_plan *like = plan_topic(plan, renamed);
-	size_t brokers = topology_brokers(r->topology);
-	struct topic_plan t = {.partitions = 3,
-			       .replication = brokers < 3 ? (int)brokers : 3};
+	struct topic_plan t = admin_usual_topic(r->cluster);
 	int rc, usual;
 
 	if (like) {
@@ -88,7 +86,7 @@ static int program_topic_create(struct running_scenario *r, const char *name,
 	if ((!like || (like->partitions == 1 && !like->placement)) &&
 	    (usual = brokers_default_partitions(r)))
 		t.partitions = usual;
-	rc = admin_ensure_topic(r->cluster, name, &t, e);
+	rc = admin_ensure_topic(r->cluster, name, t, e);
 	if (rc > 0)
 		running_stage(r,
 			      "created topic '%s' with %d partition%s for your programs",

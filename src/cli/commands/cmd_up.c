@@ -90,7 +90,7 @@ static int cmd_up_create_topics(const struct cli *cli, struct cluster *c, struct
 
 	cli_split_list(cli, OPTION_CREATE_TOPIC, &names);
 	for (size_t i = 0; rc >= 0 && i < names.len; i++)
-		rc = admin_ensure_topic(c, names.items[i], NULL, e);
+		rc = admin_ensure_topic(c, names.items[i], admin_usual_topic(c), e);
 	text_list_release(&names);
 	return rc < 0 ? -1 : 0;
 }
