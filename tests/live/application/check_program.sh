@@ -13,13 +13,17 @@ ln -s "$top/compose" compose
 
 cat >producer.py <<'PY'
 import os, time, uuid
-from confluent_kafka import Producer
+from confluent_kafka import KafkaException, Producer
 
 first = os.environ["KCHAOS_BOOTSTRAP"].split(",")[0]
-producer = Producer({"bootstrap.servers": first, "enable.idempotence": True, "reconnect.backoff.max.ms": 1000})
+settings = {"bootstrap.servers": first, "enable.idempotence": True, "reconnect.backoff.max.ms": 1000}
+producer = Producer(settings)
 while True:
-    producer.produce("readings", uuid.uuid4().hex)
-    producer.poll(0)
+    try:
+        producer.produce("readings", uuid.uuid4().hex)
+        producer.poll(0)
+    except KafkaException:  # A fatal error ends an idempotent producer.
+        producer = Producer(settings)
     time.sleep(0.1)
 PY
 
