@@ -344,6 +344,7 @@ static const struct fix_row application_fix_rows[] = {
 		SAYS(APP_CHANGE_REASSIGN), COSTS(COST_REASSIGN)},
 	{"new-producer", PROBLEM(NEVER_BACK), RANK_DECIDES, {if_python_was_refused}, .say = say_new_producer},
 	{"replace-client", PROBLEM(CRASH), RANK_DECIDES, {if_error_was_fatal}, SAYS(APP_CHANGE_REPLACE_CLIENT)},
+	{"replace-stopped-client", PROBLEM(NEVER_BACK), RANK_DECIDES, {if_error_was_fatal}, {if_python_was_refused, if_task}, SAYS(APP_CHANGE_REPLACE_CLIENT)},
 	{"flush-on-sigterm", ANY_PROBLEM, RANK_DECIDES, {if_only_in_deployment, if_of_writer}, {if_task}, SAYS(DEPLOY_FIX_WRITER)},
 	{"finish-on-sigterm", ANY_PROBLEM, RANK_DECIDES, {if_only_in_deployment}, {if_of_writer, if_task}, SAYS(DEPLOY_FIX_READER)},
 

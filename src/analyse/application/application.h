@@ -57,7 +57,7 @@ struct client_problem {
 	bool is_unexplained;
 	/* Of a client that did not come back: its process still logged errors at the end. */
 	bool keeps_failing;
-	/* Of a crash: its error leaves the client unusable, so no retry can succeed. */
+	/* The error that is quoted leaves the client unusable, so no retry can succeed. */
 	bool has_fatal_error;
 	/* records or ids; 0: it is not about them */
 	uint64_t count;

@@ -190,7 +190,7 @@ static void client_add_exit(const struct findings *f, struct application_client 
 		m = MESSAGE_OF(row->message, m);
 	p = client_add_problem(c, row->kind, 0, m);
 	p->is_risk = row->is_risk;
-	p->has_fatal_error = end->cause && log_line_ends_client(end->cause);
+	p->has_fatal_error = log_line_ends_client(end->cause);
 	p->is_outside_kafka = row->is_outside_kafka ||
 			      (row->is_risk &&
 			       exit_is_during(f, end, ACTION_FAILS_DATABASE));

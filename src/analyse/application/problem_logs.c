@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "model/kafka/log_cause.h"
+#include "model/kafka/log_format.h"
 
 enum { PROBLEM_LINE_CHARS = 300 };
 
@@ -158,6 +159,8 @@ void find_problem_logs(const struct findings *f, struct application *a)
 			client_read_log(f, c, &lines, &len);
 			c->problems[i].log_line = problem_find_line(f, &c->problems[i],
 								    when, lines, len);
+			c->problems[i].has_fatal_error = log_line_ends_client(
+				c->problems[i].log_line.en);
 			c->problems[i].keeps_failing = log_has_error_in(
 				(struct span){when.to_ns - READER_SILENCE_NS,
 					      when.to_ns - RESTART_STEPS_NS},

@@ -117,6 +117,8 @@ enum line_level log_librdkafka_level(const char *line)
 
 bool log_line_ends_client(const char *line)
 {
+	if (!line)
+		return false;
 	return strstr(line, "Local: Fatal error") || strstr(line, "KafkaError{FATAL") ||
 	       (log_librdkafka_level(line) == LINE_IS_ERROR && strstr(line, "|FATAL|"));
 }

@@ -15,7 +15,7 @@ enum line_level log_line_level(const char *line);
 enum line_level log_librdkafka_level(const char *line);
 
 /* Does it name the error after which a client of librdkafka refuses all calls? */
-bool log_line_ends_client(const char *line);
+bool log_line_ends_client(const char *line /* or NULL */);
 
 /* Of JSON or logfmt: the text or number of the first of `keys` that has one, at any depth. NULL ends the keys.
  * NULL: there is none. Caller frees. */

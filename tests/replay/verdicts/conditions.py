@@ -104,6 +104,7 @@ OF_PROBLEM: dict[str, tuple[str, Condition]] = {
     "exactly-once": ("processed-twice", lambda run, c, p: any("StreamThread" in (x["client_id"] or "") for x in run.captured(c))),
     "catch-errors": ("crash", lambda run, c, p: bool(run.results["exits"])),
     "replace-client": ("crash", lambda run, c, p: any("fatal" in (x["cause"] or "").lower() for x in run.results["exits"])),
+    "replace-stopped-client": ("never-back", lambda run, c, p: "fatal" in p["log"].lower()),
     "keep-loop": ("never-back", lambda run, c, p: bool(p["log"])),
     "new-client": ("never-back", always),
     "unlogged-stop": ("never-back", lambda run, c, p: not p["log"]),

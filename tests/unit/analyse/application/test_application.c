@@ -778,6 +778,18 @@ LOOP_TEST(nestjs_is_told_only_calls_that_its_client_makes, 3)
 	ck_assert_msg(strstr(m.en, words[_i]), "%s", m.en);
 }
 
+TEST(a_client_that_stopped_at_a_fatal_error_must_be_replaced)
+{
+	struct message m = library_advice(
+		&(struct application_client){.seen = clients},
+		&(struct client_problem){.kind = PROBLEM_NEVER_BACK,
+					 .log_line = message_text("Local: Fatal error"),
+					 .has_fatal_error = true});
+
+	ck_assert_msg(strstr(m.en, "create a new client after a fatal error"), "%s",
+		      m.en);
+}
+
 /* ---- accepted findings ---- */
 
 static void accept_finding(enum problem_kind kind, char *service)
