@@ -28,7 +28,12 @@ check "for what one reader has dropped: $(problems 'not p["risk"]')" test "$(pro
 check "the history of a dropped id shows it missing" grep -q "missing in" \
 	<("$KCHAOS" history "$work/readers" "$(logged hasty dropped | grep -om1 'kc[0-9a-z]*')")
 check "its fix is about SIGTERM" says "Fix: on SIGTERM and when partitions are revoked"
-check "what is done twice is a warning" test "$(problems 'p["count"] and "abrupt" in c["name"]' | cut -d: -f2)" = processed-twice
+# A reader that is ended right after a commit repeats nothing.
+for reader in abrupt deaf; do
+	twice=$(logged "$reader" copied | uniq -d | wc -l)
+	check "$reader gets a warning if it has copied something twice ($twice)" test "$([ "$twice" = 0 ] || echo processed-twice)" = \
+		"$(problems "p['count'] and p['risk'] and '$reader' in c['name']" | cut -d: -f2)"
+done
 check "ignoring SIGTERM is a warning" test "$(problems 'p["kind"] == "ignores-sigterm"')" = deaf:ignores-sigterm:0
 check "the correct readers have no problem" test -z "$(problems 'c["name"].split()[0] in ("careful", "static")')"
 check "a second instance has taken partitions over" grep -q copied "$work/readers/logs/careful.second.log"
