@@ -36,3 +36,4 @@ check "nothing of a cluster that never started is left" nothing_left
 
 mkdir "$work/full" && touch "$work/full/something"
 wants 2 "not an empty folder \[K107\]$" run -o "$work/full" --project "$project" "$work/fine.yaml"
+wants 2 "cannot create run directory .*: Not a directory \[K107\]$" run -o "$work/full/something/run" --project "$project" "$work/fine.yaml"
