@@ -27,21 +27,22 @@ says() { tr -s '\r\n ' ' ' <out | grep -qF -- "$1" || { sed 's/^/# /' out && fal
 lacks() { ! grep -qF -- "$1" out; }
 answer() { python3 "$here/outside.py" answer "$1" "$KCHAOS" check --project "$project" "${@:2}" >out; }
 was_declined() { says '[K353]' && [[ ! -e runs && ! -e reached ]] && nothing_left; }
-# A run directory below a file ends the command right behind the question.
-went_on() { says '[K352]' && says client.sh/run; }
+# A run directory below a broken link ends the command right behind the question.
+ln -s missing broken
+went_on() { says '[K352]' && says broken/run; }
 
 answer n database.yaml
 check "an outside database is named" says "service 'api' names a database outside the project: 127.0.0.1:$port, in DATABASE_URL"
 check "so is a Kafka in a mounted file" says "localhost:$port, in brokers of a mounted file"
 check "without a password" lacks hunter2
 check "after a no, nothing has started" was_declined
-answer y database.yaml -o client.sh/run
+answer y database.yaml -o broken/run
 check "a yes goes on" went_on
-answer n database.yaml -o client.sh/run --yes
+answer n database.yaml -o broken/run --yes
 check "--yes does not ask" went_on
-CI=true answer n database.yaml -o client.sh/run
+CI=true answer n database.yaml -o broken/run
 check "nor does a job with a terminal" went_on
-python3 "$here/outside.py" answer n "$KCHAOS" run kchaos-check.yaml -o client.sh/run >out
+python3 "$here/outside.py" answer n "$KCHAOS" run kchaos-check.yaml -o broken/run >out
 check "nor does run" went_on
 "$KCHAOS" validate kchaos-check.yaml >out 2>&1
 check "validate gives no plain ok" says 'ok, but traffic may leave the project'
@@ -51,8 +52,8 @@ check "in JSON it is a warning" says K352
 answer '' taken.yaml -- bash client.sh
 check "a taken port is named" says "localhost:$port is taken, so service 'kafka1' gets port"
 check "the default answer is no" was_declined
-"$KCHAOS" run minority-outage --compose taken.yaml -o client.sh/run >out 2>&1
-check "a run with only the clients of kchaos goes on" says client.sh/run
+"$KCHAOS" run minority-outage --compose taken.yaml -o broken/run >out 2>&1
+check "a run with only the clients of kchaos goes on" says broken/run
 check "without a warning" lacks K352
 
 "$KCHAOS" check --project "$project" taken.yaml -- bash client.sh </dev/null >out 2>&1 &
