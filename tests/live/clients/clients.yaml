@@ -5,7 +5,7 @@ topics:
   payments: {partitions: 6, config: {min.insync.replicas: 2}}
 workloads:
   checkout:    {produce: payments, rate: 60/s, late_after: 2s}
-  eager:       {consume: payments, group: eager, members: 3, late_after: 2s, config: {session.timeout.ms: 6000}}
+  eager:       {consume: payments, group: eager, members: 3, late_after: 2s, config: {session.timeout.ms: 6000, heartbeat.interval.ms: 500}}
   cooperative: {consume: payments, group: cooperative, members: 2, late_after: 2s, config: {partition.assignment.strategy: cooperative-sticky}}
   static:      {consume: payments, group: static, members: 3, late_after: 2s, config: {group.instance.id: till}}
   newer:       {consume: payments, group: newer, members: 3, late_after: 2s, config: {group.protocol: consumer}}
