@@ -786,6 +786,7 @@ TEST(a_client_that_stopped_at_a_fatal_error_must_be_replaced)
 					 .log_line = message_text("Local: Fatal error"),
 					 .has_fatal_error = true});
 
+	ck_assert_ptr_nonnull(m.en);
 	ck_assert_msg(strstr(m.en, "create a new client after a fatal error"), "%s",
 		      m.en);
 }
