@@ -15,17 +15,14 @@ plant_duplicate() {
 		grep -q '"begin": *true' "$work/planted/events.jsonl" 2>/dev/null && break
 		sleep 0.1
 	done
-	sleep 2
-	python3 - "$work/planted" >"$work/record" <<'PY'
-import json, os, sys
-d = sys.argv[1]
-h = json.load(open(d + "/run.json"))
-rows = os.path.getsize(d + "/load/till-0.produced") // 44
-print("kc1:%08x:0:%d:0;planted" % (h["run_id"], rows + 400))
-PY
 	bootstrap=$(bootstrap_of planted)
-	kcat -q -P -b "$bootstrap" -t orders -p 0 "$work/record" 2>/dev/null ||
-		kcat -q -P -b "$bootstrap" -t orders -p 0 <"$work/record"
+	run_id=$(jq .run_id "$work/planted/run.json")
+	# On a busy machine a program needs seconds to start, so kcat connects before the stamp is chosen.
+	{
+		sleep 2
+		rows=$(($(stat -c %s "$work/planted/load/till-0.produced") / 44))
+		printf 'kc1:%08x:0:%d:0;planted\n' "$run_id" $((rows + 400))
+	} | kcat -q -P -b "$bootstrap" -t orders -p 0
 	wait "$pid"
 }
 
