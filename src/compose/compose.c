@@ -84,6 +84,28 @@ const struct topology *compose_topology(const struct compose *c)
 	return &c->topology;
 }
 
+static bool service_has_fixed_port(const struct compose *c, const struct service *s)
+{
+	for (size_t i = 0; i < s->spec.n_ports; i++)
+		if (s->spec.ports[i].is_published && s->spec.ports[i].host_port &&
+		    !port_reservations_has(c->claims, s->spec.ports[i].host_port))
+			return true;
+	return service_is_on_host(s);
+}
+
+bool compose_has_fixed_address(const struct compose *c)
+{
+	for (size_t i = 0; i < c->n_networks; i++)
+		if (c->networks[i].is_used &&
+		    (c->networks[i].is_external || c->networks[i].n_pools))
+			return true;
+	for (size_t i = 0; i < c->n_services; i++)
+		if (!c->services[i].left_out &&
+		    service_has_fixed_port(c, &c->services[i]))
+			return true;
+	return false;
+}
+
 void compose_paths(const struct compose *c, struct text_list *out)
 {
 	text_list_add(out, c->file);

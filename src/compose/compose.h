@@ -56,4 +56,8 @@ const char *compose_project(const struct compose *c);
 /* The nodes, with the ports as chosen. */
 const struct topology *compose_topology(const struct compose *c);
 
+/* Has it what only one cluster of a machine can have: a fixed host port or subnet, the host's network, or an external one?
+ * `c` was read with `choose_ports`. */
+bool compose_has_fixed_address(const struct compose *c);
+
 #endif

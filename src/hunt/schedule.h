@@ -145,13 +145,14 @@ struct hunt_outcome {
 };
 
 struct hunt_ops {
-	/* `purpose` is for the progress line. */
-	struct hunt_outcome (*run)(void *arg, const struct hunt_schedule *s,
-				   const char *purpose);
+	/* Runs `n` schedules at once, at most `jobs`, and fills as many outcomes. `purpose` is for the progress line. */
+	void (*run)(void *arg, const struct hunt_schedule *s, size_t n,
+		    const char *purpose, struct hunt_outcome *out);
 	int64_t (*now)(void *arg);
 	void *arg;
 	/* what a run without faults takes */
 	int64_t frame_ns;
+	size_t jobs;
 };
 
 #endif

@@ -323,40 +323,77 @@ static void hunt_coverage_add(struct hunt_coverage *c, const struct hunt_episode
 	}
 }
 
+static void source_learn_run(struct episode_source *source, const struct hunt_schedule *s,
+			     const struct hunt_outcome *o, struct hunt_coverage *coverage)
+{
+	for (size_t i = 0; i + o->not_reached < s->len; i++) {
+		const struct hunt_episode *e = &s->episodes[i];
+
+		source_learn(source, e, o->was_injected[i], o->was_left_out[i]);
+		if (o->was_left_out[i])
+			coverage->left_out++;
+		else if (o->was_injected[i] &&
+			 (o->result == HUNT_HELD || o->result == HUNT_FAILED))
+			hunt_coverage_add(coverage, e);
+		else
+			coverage->undecided++;
+	}
+}
+
+/* A schedule for each job. Returns how many there is time for. */
+static size_t source_fill_jobs(struct episode_source *s, const struct hunt_ops *ops,
+			       int64_t until_ns, struct hunt_schedule *out)
+{
+	int64_t now_ns = ops->now(ops->arg);
+	int64_t batch_ns = ns_max(ns_max(now_ns / BATCH_ONE_IN, ops->frame_ns), NS_PER_S);
+	size_t n = 0;
+
+	for (size_t i = 0; i < ops->jobs; i++) {
+		source_fill(s, &out[n], ns_min(batch_ns, BATCH_MOST_NS),
+			    until_ns - now_ns - ops->frame_ns);
+		n += out[n].len > 0;
+	}
+	return n;
+}
+
+/* The first failure stays, and nothing else replaces a stop. */
+static void hunt_search_keep(struct hunt_search *search, const struct hunt_schedule *s,
+			     const struct hunt_outcome *o)
+{
+	enum hunt_result before = search->outcome.result;
+
+	if (before == HUNT_FAILED || (before == HUNT_STOPPED && o->result != HUNT_FAILED))
+		return;
+	search->schedule = *s;
+	search->outcome = *o;
+}
+
 void hunt_search(struct hunt_search *out, const struct hunt_space *space,
 		 const struct hunt_ops *ops, uint64_t seed, struct shard shard,
 		 int64_t until_ns)
 {
 	struct episode_source *source = xcalloc(1, sizeof(*source));
-	const struct hunt_outcome *o = &out->outcome;
+	struct hunt_schedule *schedules = xcalloc(ops->jobs, sizeof(*schedules));
+	struct hunt_outcome *outcomes = xcalloc(ops->jobs, sizeof(*outcomes));
 
 	*out = (struct hunt_search){0};
 	source->space = space;
 	rng_init(&source->rng, seed + shard.number, "hunt");
 	source_divide_kinds(source, shard);
-	while (source_has_aim(source) && o->result != HUNT_FAILED &&
-	       o->result != HUNT_STOPPED) {
-		int64_t batch_ns = ns_max(ops->now(ops->arg) / BATCH_ONE_IN,
-					  ops->frame_ns);
+	while (source_has_aim(source) && out->outcome.result != HUNT_FAILED &&
+	       out->outcome.result != HUNT_STOPPED) {
+		size_t n = source_fill_jobs(source, ops, until_ns, schedules);
 
-		source_fill(source, &out->schedule,
-			    ns_min(ns_max(batch_ns, NS_PER_S), BATCH_MOST_NS),
-			    until_ns - ops->now(ops->arg) - ops->frame_ns);
-		if (!out->schedule.len)
+		if (!n)
 			break;
-		out->outcome = ops->run(ops->arg, &out->schedule, "searching");
-		for (size_t i = 0; i + o->not_reached < out->schedule.len; i++) {
-			const struct hunt_episode *e = &out->schedule.episodes[i];
-
-			source_learn(source, e, o->was_injected[i], o->was_left_out[i]);
-			if (o->was_left_out[i])
-				out->coverage.left_out++;
-			else if (o->was_injected[i] &&
-				 (o->result == HUNT_HELD || o->result == HUNT_FAILED))
-				hunt_coverage_add(&out->coverage, e);
-			else
-				out->coverage.undecided++;
+		ops->run(ops->arg, schedules, n, "searching", outcomes);
+		for (size_t i = 0; i < n; i++) {
+			source_learn_run(source, &schedules[i], &outcomes[i],
+					 &out->coverage);
+			hunt_search_keep(out, &schedules[i], &outcomes[i]);
 		}
 	}
+	free(outcomes);
+	free(schedules);
 	free(source);
 }

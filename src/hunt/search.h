@@ -22,7 +22,7 @@ struct hunt_coverage {
 
 struct hunt_search {
 	struct hunt_coverage coverage;
-	/* of the last run */
+	/* of the run that has failed, else of the last one */
 	struct hunt_schedule schedule;
 	struct hunt_outcome outcome;
 };

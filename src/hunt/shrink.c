@@ -33,12 +33,20 @@ static bool shrinker_has_time(const struct shrinker *k, int64_t ns)
 	return !k->is_stopped && k->ops->now(k->ops->arg) + ns <= k->until_ns;
 }
 
+static void shrinker_run_together(struct shrinker *k, const struct hunt_schedule *s,
+				  size_t n, const char *purpose, struct hunt_outcome *out)
+{
+	k->ops->run(k->ops->arg, s, n, purpose, out);
+	for (size_t i = 0; i < n; i++)
+		k->is_stopped |= out[i].result == HUNT_STOPPED;
+}
+
 static struct hunt_outcome shrinker_run(struct shrinker *k, const struct hunt_schedule *s,
 					const char *purpose)
 {
-	struct hunt_outcome o = k->ops->run(k->ops->arg, s, purpose);
+	struct hunt_outcome o;
 
-	k->is_stopped = o.result == HUNT_STOPPED;
+	shrinker_run_together(k, s, 1, purpose, &o);
 	return o;
 }
 
@@ -243,25 +251,34 @@ static void shrink_workloads(struct shrinker *k)
 
 /* ---- how often it fails ---- */
 
+static void example_count_repeat(struct hunt_example *x, const struct hunt_outcome *o)
+{
+	x->repeats += o->result != HUNT_STOPPED;
+	x->last_run = o->run ? o->run : x->last_run;
+	x->undecided += o->result == HUNT_UNDECIDED;
+	x->failures += o->result == HUNT_FAILED;
+	if (o->result == HUNT_FAILED)
+		x->outcome = *o;
+}
+
 /* Ends when it can no longer fail `least` times. */
 static void shrinker_repeat(struct shrinker *k, struct hunt_example *x, size_t least)
 {
-	struct hunt_schedule s = x->schedule;
-
 	while (x->repeats < SHRINK_REPEATS &&
 	       x->failures + SHRINK_REPEATS - x->repeats >= least &&
-	       shrinker_has_time(k, shrinker_run_ns(k, &s))) {
-		struct hunt_outcome o;
+	       shrinker_has_time(k, shrinker_run_ns(k, &x->schedule))) {
+		struct hunt_schedule s[SHRINK_REPEATS];
+		struct hunt_outcome o[SHRINK_REPEATS];
+		size_t n = 0;
 
-		s.needs_fresh_cluster = x->repeats >=
-					SHRINK_REPEATS - SHRINK_FRESH_REPEATS;
-		o = shrinker_run(k, &s, "repeating the result");
-		x->repeats += !k->is_stopped;
-		x->last_run = o.run ? o.run : x->last_run;
-		x->undecided += o.result == HUNT_UNDECIDED;
-		x->failures += o.result == HUNT_FAILED;
-		if (o.result == HUNT_FAILED)
-			x->outcome = o;
+		for (; n < k->ops->jobs && x->repeats + n < SHRINK_REPEATS; n++) {
+			s[n] = x->schedule;
+			s[n].needs_fresh_cluster = x->repeats + n >=
+						   SHRINK_REPEATS - SHRINK_FRESH_REPEATS;
+		}
+		shrinker_run_together(k, s, n, "repeating the result", o);
+		for (size_t i = 0; i < n; i++)
+			example_count_repeat(x, &o[i]);
 	}
 }
 

@@ -104,6 +104,7 @@ static const struct command_usage command_usages[] = {
 	 .groups = {{"the search",
 		     {{OPTION_FOR, "search for at most this time (default 20m)"},
 		      {OPTION_SHRINK, NULL},
+		      {OPTION_JOBS, NULL},
 		      {OPTION_SHARD, NULL},
 		      {OPTION_FRESH, NULL},
 		      {OPTION_SEED, NULL},

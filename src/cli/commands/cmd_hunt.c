@@ -32,10 +32,11 @@ static bool run_has_all_phases(const struct findings *f)
 /* It shows the timeouts that are in effect, and that no fault is blamed for what happens anyway. Returns an exit code; 0: go on. */
 static int hunt_rehearse(struct hunt_runs *h, struct err *e)
 {
-	struct hunt_outcome o = h->ops.run(h, &(struct hunt_schedule){0}, "rehearsing");
+	struct hunt_outcome o;
 	struct loaded_run run;
 	int code = 0;
 
+	h->ops.run(h, &(struct hunt_schedule){0}, 1, "rehearsing", &o);
 	if (!o.run)
 		return err_set(
 			e, CODE_ENVIRONMENT,

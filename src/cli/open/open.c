@@ -366,6 +366,17 @@ int check_scenario(struct opened *o, const struct cli *cli, const char *name,
 	return 0;
 }
 
+bool checked_has_fixed_address(const struct opened *o)
+{
+	struct diags told_before = DIAGS_INIT;
+	struct compose *c = load_compose(&o->plan, NULL, true, &told_before);
+	bool is_fixed = !c || compose_has_fixed_address(c);
+
+	compose_free(c);
+	diags_release(&told_before);
+	return is_fixed;
+}
+
 int diagnose_scenario(struct opened *o, const struct cli *cli, const char *name,
 		      struct diags *out, struct err *e)
 {

@@ -40,6 +40,8 @@ void opened_release(struct opened *o);
 /* Both stages of checking, without an engine: `o` has no cluster, and with --adopt or an external one no Compose file. */
 int check_scenario(struct opened *o, const struct cli *cli, const char *name,
 		   struct err *e);
+/* compose_has_fixed_address(), after check_scenario() has found a Compose file. */
+bool checked_has_fixed_address(const struct opened *o);
 
 /* The same, with nothing printed: what is wrong in the files is in `out`, and any other error in `e`. */
 int diagnose_scenario(struct opened *o, const struct cli *cli, const char *name,

@@ -54,20 +54,38 @@ static void hunt_note_obstacles(struct hunt_runs *h, const struct findings *f)
 		(void)fprintf(stderr, "  left out: %s\n", h->obstacles.items[i]);
 }
 
-static void hunt_print_outcome(const struct hunt_runs *h, const struct loaded_run *run,
-			       const struct hunt_outcome *o)
+static void hunt_tell_outcome(struct hunt_runs *h, const struct loaded_run *run,
+			      const struct hunt_outcome *o)
 {
 	struct message what = hunt_failure_is_recovery(&o->failure)
 				      ? hunt_failure_sentence(&h->space, &run->f, &run->v,
 							      &o->failure)
 				      : run->v.sentence;
+	const char *result = o->result == HUNT_FAILED ? "failed" : "undecided";
 
-	(void)fprintf(stderr, "  %s: %s\n",
-		      o->result == HUNT_FAILED ? "failed" : "undecided", what.en);
+	if (h->runner.is_quiet)
+		return;
+	if (h->runner.jobs > 1)
+		(void)fprintf(stderr, "  run %zu %s: %s\n", o->run, result, what.en);
+	else
+		(void)fprintf(stderr, "  %s: %s\n", result, what.en);
+}
+
+/* Of the runs of a search that fail at once, only the first is shrunk. */
+static void hunt_note_failure(struct hunt_runs *h, const struct loaded_run *run,
+			      const struct hunt_outcome *o)
+{
+	if (!*h->first_failure.name)
+		h->first_failure = o->failure;
+	else if (strcmp(h->first_failure.name, o->failure.name) != 0)
+		*GROW(h->warnings.items, h->warnings.len) = xasprintf(
+			"run %zu has another failure, which was not shrunk: %s", o->run,
+			hunt_failure_sentence(&h->space, &run->f, &run->v, &o->failure)
+				.en);
 }
 
 static struct hunt_outcome hunt_judge_run(struct hunt_runs *h,
-					  const struct hunt_schedule *s)
+					  const struct hunt_schedule *s, size_t number)
 {
 	struct hunt_outcome o = {0};
 	struct message_pool pool;
@@ -75,13 +93,13 @@ static struct hunt_outcome hunt_judge_run(struct hunt_runs *h,
 	struct err e = {0};
 
 	message_pool_begin(&pool);
-	if (hunt_runs_load(h, h->runner.done, &run, &e) < 0) {
+	if (hunt_runs_load(h, number, &run, &e) < 0) {
 		cli_print_error(&e);
 		message_pool_end(&pool);
 		return o;
 	}
 	o = hunt_outcome_of(h->doc.root, s, &run.f, &run.v);
-	o.run = h->runner.done;
+	o.run = number;
 	hunt_note_expectations(h, &run.v, s->len > 0 && o.result == HUNT_HELD);
 	hunt_note_obstacles(h, &run.f);
 	if (o.result == HUNT_HELD || (o.result == HUNT_UNDECIDED && !*s->failure.name))
@@ -90,8 +108,10 @@ static struct hunt_outcome hunt_judge_run(struct hunt_runs *h,
 		summary_list_boundary(&run.v.summary, &h->boundaries);
 		h->is_incomplete |= run.v.summary.unchecked.en != NULL;
 	}
-	if (!h->runner.is_quiet && o.result != HUNT_HELD && s->len)
-		hunt_print_outcome(h, &run, &o);
+	if (o.result == HUNT_FAILED && !*s->failure.name)
+		hunt_note_failure(h, &run, &o);
+	if (o.result != HUNT_HELD && s->len)
+		hunt_tell_outcome(h, &run, &o);
 	loaded_run_close(&run);
 	message_pool_end(&pool);
 	return o;
@@ -106,42 +126,64 @@ static bool hunt_is_valid(const struct hunt_runs *h, const struct hunt_schedule 
 					     &(struct err){0}) == 0;
 }
 
-static struct hunt_outcome hunt_run(void *arg, const struct hunt_schedule *s,
-				    const char *purpose)
+/* Returns the number of the run; 0: it has not begun. */
+static size_t hunt_start_run(struct hunt_runs *h, const struct hunt_schedule *s,
+			     const char *purpose, size_t tag, struct err *e)
 {
-	struct hunt_runs *h = arg;
+	size_t number = h->runner.done + h->runner.running + 1,
+	       faults = schedule_count_faults(s);
 	char *text = hunted_scenario_text(h->doc.root, &h->space, s, h->seed),
-	     *dir = hunt_run_dir(h, h->runner.done + 1);
-	size_t faults = schedule_count_faults(s);
-	struct hunt_outcome o = {0};
-	struct err e = {0};
+	     *dir = hunt_run_dir(h, number);
+	struct series_turn turn = {
+		.dir = dir, .needs_fresh = s->needs_fresh_cluster, .tag = tag};
+	bool has_begun = false;
 
 	h->cli.scenario_text = text;
 	/* Each further episode would wait for the same recovery. Shrinking runs its scenarios as `kchaos run` will. */
 	h->cli.ends_at_timeout = s->len && !*s->failure.name;
-	if (hunt_is_valid(h, s)) {
+	if (hunt_is_valid(h, s) && !series_was_interrupted(&h->runner)) {
 		series_announce(
 			&h->runner, "%s, %zu fault%s, after %lld min", purpose, faults,
 			faults == 1 ? "" : "s",
 			(long long)(clock_now(&h->runner.clock) / (60 * NS_PER_S)));
-		if (exit_code_is_verdict(series_run(
-			    &h->runner, &h->cli,
-			    (struct series_turn){.dir = dir,
-						 .needs_fresh = s->needs_fresh_cluster},
-			    &e)))
-			o = hunt_judge_run(h, s);
-		series_remove_junit(dir);
+		has_begun = series_start(&h->runner, &h->cli, turn, e) == 0;
 	}
-	if (e.kind != ERR_NONE)
-		cli_print_error(&e);
-	if (o.result != HUNT_FAILED &&
-	    (e.kind != ERR_NONE || series_was_interrupted(&h->runner) ||
-	     series_is_stuck(&h->runner)))
-		o.result = HUNT_STOPPED;
 	h->cli.scenario_text = NULL;
 	free(text);
 	free(dir);
-	return o;
+	return has_begun ? number : 0;
+}
+
+/* They are judged when all have ended, since that takes CPU time. */
+static void hunt_run(void *arg, const struct hunt_schedule *s, size_t n,
+		     const char *purpose, struct hunt_outcome *out)
+{
+	struct hunt_runs *h = arg;
+	size_t numbers[SERIES_JOBS_MAX] = {0};
+	bool has_verdict[SERIES_JOBS_MAX] = {0}, is_stopped;
+	struct err e = {0};
+
+	for (size_t i = 0; i < n && e.kind == ERR_NONE; i++)
+		numbers[i] = hunt_start_run(h, &s[i], purpose, i, &e);
+	while (h->runner.running) {
+		size_t i;
+		int code = series_wait(&h->runner, &i);
+		char *dir = hunt_run_dir(h, numbers[i]);
+
+		has_verdict[i] = exit_code_is_verdict(code);
+		series_remove_junit(dir);
+		free(dir);
+	}
+	if (e.kind != ERR_NONE)
+		cli_print_error(&e);
+	is_stopped = e.kind != ERR_NONE || series_was_interrupted(&h->runner) ||
+		     series_is_stuck(&h->runner);
+	for (size_t i = 0; i < n; i++) {
+		out[i] = has_verdict[i] ? hunt_judge_run(h, &s[i], numbers[i])
+					: (struct hunt_outcome){0};
+		if (is_stopped && out[i].result != HUNT_FAILED)
+			out[i].result = HUNT_STOPPED;
+	}
 }
 
 static int64_t hunt_now(void *arg)
@@ -214,16 +256,19 @@ static int hunt_open_scenario(struct hunt_runs *h, const char *path, const char 
 {
 	struct series_preview preview = {0};
 	struct cli given = h->cli;
+	int64_t jobs;
 
 	given.args = &path;
 	given.scenario_text = text;
-	if (series_preview(&given, NULL, PREVIEW_ASKS, &preview, e) < 0)
+	if (series_jobs_of_option(&given, &jobs, e) < 0 ||
+	    series_preview(&given, NULL, PREVIEW_ASKS, &preview, e) < 0)
 		return -1;
 	if (!preview.starts_cluster)
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
 			"'hunt' runs only on a cluster that kchaos starts: give the scenario a Compose file instead of 'bootstrap'");
 	h->seed = preview.seed;
+	h->ops.jobs = h->runner.jobs = series_count_jobs(&preview, (size_t)jobs);
 	return hunt_read_scenario(h, path, text, preview.name, e);
 }
 
@@ -246,7 +291,7 @@ int hunt_runs_open(struct hunt_runs *h, const struct cli *cli, struct err *e)
 				 : shipped_path("scenarios/promises.yaml");
 	int rc = path ? hunt_check_options(cli, e) : -1;
 
-	*h = (struct hunt_runs){.cli = *cli, .ops = {hunt_run, hunt_now, h, 0}};
+	*h = (struct hunt_runs){.cli = *cli, .ops = {hunt_run, hunt_now, h, 0, 1}};
 	h->cli.command = cli_find_command("run");
 	h->cli.args = (const char *const *)&h->file;
 	h->cli.n_args = 1;

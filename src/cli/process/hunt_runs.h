@@ -27,7 +27,8 @@ struct hunt_runs {
 	struct hunt_ops ops;
 	/* Expectations as they are written: those that have held under faults, and all. */
 	struct text_list held, expected;
-	/* damage in runs that passed, since the scenario allows it */
+	struct hunt_failure first_failure;
+	/* damage in runs that passed, since the scenario allows it; and further failures */
 	struct text_list warnings;
 	/* why episodes were left out */
 	struct text_list obstacles;

@@ -2,11 +2,13 @@
 
 #include "base/file.h"
 #include "base/layout.h"
+#include "base/log.h"
 #include "base/mem.h"
 #include "base/os.h"
 #include "base/str.h"
 #include "cli/open/open.h"
 #include "cli/open/outside_check.h"
+#include "cli/open/plan_options.h"
 #include "compose/compose.h"
 #include "expect/verdict.h"
 #include "run/reuse.h"
@@ -57,6 +59,41 @@ int series_shard_of_option(const struct cli *cli, struct shard *out, struct err 
 		e, CODE_OPTION_VALUE,
 		"option '--shard' takes the number of a part and that of all parts, such as 2/4, not '%.100s'",
 		cli->value[OPTION_SHARD]);
+}
+
+int series_jobs_of_option(const struct cli *cli, int64_t *out, struct err *e)
+{
+	const char *text = cli->value[OPTION_JOBS];
+
+	*out = 1;
+	if (!text || (str_to_int(text, out) && *out >= 1 && *out <= SERIES_JOBS_MAX))
+		return 0;
+	return err_set(
+		e, CODE_OPTION_VALUE,
+		"option '--jobs' must be a whole number from 1 to %d, not '%.100s'",
+		SERIES_JOBS_MAX, text);
+}
+
+size_t series_count_jobs(const struct series_preview *p, size_t wanted)
+{
+	enum { MIB_PER_NODE = 1024, CORES_PER_CLUSTER = 2 };
+	size_t cores = (size_t)sysconf(_SC_NPROCESSORS_ONLN),
+	       mib = (size_t)(sysconf(_SC_PHYS_PAGES) / 1024 *
+			      (sysconf(_SC_PAGESIZE) / 1024));
+	size_t by_cores = p->nodes > 1 ? cores / CORES_PER_CLUSTER : cores;
+	size_t by_memory = p->why_alone ? 1 : mib / MIB_PER_NODE / p->nodes;
+	size_t most = by_cores < by_memory ? by_cores : by_memory;
+
+	most = most ? most : 1;
+	if (wanted > most)
+		log_warning(
+			CODE_OPTION_VALUE, "run",
+			"'--jobs' is lowered to %zu, because %s; '--shard' divides the runs among machines",
+			most,
+			p->why_alone
+				? p->why_alone
+				: "more clusters would wait for each other's CPUs or memory");
+	return wanted < most ? wanted : most;
 }
 
 void series_begin(struct series_runner *r, const struct cli *cli)
@@ -191,6 +228,22 @@ static void series_describe_plan(const struct cli *cli, const struct plan *p,
 	free(label);
 }
 
+static const char *series_why_alone(const struct cli *cli, const struct opened *o)
+{
+	enum data_mode data = DATA_COPY;
+
+	(void)cli_apply_data_mode(cli, &data, &(struct err){0});
+	if (!o->compose)
+		return "all runs use the same cluster";
+	if (data == DATA_IN_PLACE)
+		return "all runs use your data in place";
+	if (o->plan.n_programs)
+		return "your programs would meet at the same ports";
+	return cli->count[OPTION_JOBS] && checked_has_fixed_address(o)
+		       ? "the Compose file has a fixed host port or network"
+		       : NULL;
+}
+
 static NORETURN void series_preview_in_child(const struct cli *cli,
 					     const struct text_list *sets,
 					     enum preview_mode mode, int to)
@@ -211,10 +264,11 @@ static NORETURN void series_preview_in_child(const struct cli *cli,
 	if (rc == 0 && cli_apply_seed(cli, &o.plan.seed, &a.error) == 0)
 		series_describe_plan(cli, &o.plan, &a.preview);
 	a.preview.starts_cluster = o.compose != NULL;
+	if (rc == 0)
+		a.preview.why_alone = series_why_alone(cli, &o);
 	if (rc == 0 && o.compose) {
 		a.preview.nodes = compose_topology(o.compose)->len +
 				  compose_topology(o.compose)->n_aux_services;
-		a.preview.has_programs = o.plan.n_programs > 0;
 		a.preview.reuse_key = reuse_key(&o.plan, compose_topology(o.compose));
 	}
 	(void)fflush(NULL);

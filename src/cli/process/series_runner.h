@@ -49,6 +49,9 @@ int series_budget_of_option(const struct cli *cli, enum option option, int64_t *
 /* *out stays without --shard. */
 int series_shard_of_option(const struct cli *cli, struct shard *out, struct err *e);
 
+/* 1 without --jobs. */
+int series_jobs_of_option(const struct cli *cli, int64_t *out, struct err *e);
+
 void series_begin(struct series_runner *r, const struct cli *cli);
 void series_end(struct series_runner *r);
 
@@ -75,8 +78,9 @@ struct series_turn {
 struct series_preview {
 	uint64_t seed;
 	int64_t about_ns;
-	/* Programs on this machine would meet each other at the same ports. */
-	bool starts_cluster, has_programs;
+	bool starts_cluster;
+	/* Why two such runs cannot take place at once; NULL: they can. A literal, since it comes from another process. */
+	const char *why_alone;
 	size_t nodes;
 	/* of reuse.h */
 	uint64_t reuse_key;
@@ -91,6 +95,9 @@ enum preview_mode { PREVIEW_SILENT, PREVIEW_PRINTS, PREVIEW_ASKS };
 /* Checks the files and the settings, and starts nothing. */
 int series_preview(const struct cli *cli, const struct text_list *sets,
 		   enum preview_mode mode, struct series_preview *out, struct err *e);
+
+/* As many of `wanted` as can run at once without measuring each other. It warns if they are fewer. */
+size_t series_count_jobs(const struct series_preview *p, size_t wanted);
 
 /* "run 2 of 6, about 4 min left: ..." */
 void series_announce(const struct series_runner *r, const char *fmt, ...)

@@ -2,15 +2,12 @@
 #include "cli/process/experiments.h"
 
 #include "base/file.h"
-#include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "cli/output/run_document.h"
 #include "cli/output/series_output.h"
 #include "record/writer.h"
 #include "scenario/scenario.h"
-
-#include <unistd.h>
 
 /* The answer to `which_role` rests on verdicts, which vary less than times. */
 enum { USUAL_ROUNDS = 3, ROLE_ROUNDS = 2 };
@@ -207,19 +204,6 @@ static int vary_read_options(const struct cli *cli, struct variants *variants,
 	return 0;
 }
 
-static int vary_read_jobs(const struct cli *cli, int64_t *out, struct err *e)
-{
-	const char *text = cli->value[OPTION_JOBS];
-
-	*out = 1;
-	if (!text || (str_to_int(text, out) && *out >= 1 && *out <= SERIES_JOBS_MAX))
-		return 0;
-	return err_set(
-		e, CODE_OPTION_VALUE,
-		"option '--jobs' must be a whole number from 1 to %d, not '%.100s'",
-		SERIES_JOBS_MAX, text);
-}
-
 int experiment_check_series(const struct cli *cli, struct err *e)
 {
 	struct variants variants = {0};
@@ -227,7 +211,7 @@ int experiment_check_series(const struct cli *cli, struct err *e)
 	int rc = vary_read_options(cli, &variants, &rounds, e);
 
 	variants_release(&variants);
-	return rc < 0 || vary_read_jobs(cli, &jobs, e) < 0
+	return rc < 0 || series_jobs_of_option(cli, &jobs, e) < 0
 		       ? -1
 		       : series_shard_of_option(cli, &(struct shard){0}, e);
 }
@@ -243,35 +227,13 @@ int experiment_check_single(const struct cli *cli, struct err *e)
 		       : 0;
 }
 
-/* Clusters that wait for each other's CPUs would measure the machine. One that kchaos has not started bears one run at a time. */
-static size_t vary_count_jobs(const struct series_preview *p, size_t wanted)
-{
-	enum { MIB_PER_NODE = 1024, CORES_PER_CLUSTER = 2 };
-	size_t cores = (size_t)sysconf(_SC_NPROCESSORS_ONLN),
-	       mib = (size_t)(sysconf(_SC_PHYS_PAGES) / 1024 *
-			      (sysconf(_SC_PAGESIZE) / 1024));
-	size_t by_cores = p->nodes > 1 ? cores / CORES_PER_CLUSTER : cores;
-	size_t by_memory = p->starts_cluster && !p->has_programs
-				   ? mib / MIB_PER_NODE / p->nodes
-				   : 1;
-	size_t most = by_cores < by_memory ? by_cores : by_memory;
-
-	most = most ? most : 1;
-	if (wanted > most)
-		log_warning(
-			CODE_OPTION_VALUE, "run",
-			"'--jobs' is lowered to %zu, because more of these runs would disturb each other here; '--shard' divides a series among machines",
-			most);
-	return wanted < most ? wanted : most;
-}
-
 static int varied_series_prepare(struct varied_series *s, struct err *e)
 {
 	const struct cli *cli = s->cli;
 	int64_t rounds, jobs;
 
 	if (vary_read_options(cli, &s->variants, &rounds, e) < 0 ||
-	    vary_read_jobs(cli, &jobs, e) < 0 ||
+	    series_jobs_of_option(cli, &jobs, e) < 0 ||
 	    series_shard_of_option(cli, &s->shard, e) < 0)
 		return -1;
 	for (size_t i = 0; i < s->variants.len; i++)
@@ -281,7 +243,7 @@ static int varied_series_prepare(struct varied_series *s, struct err *e)
 	s->rounds = (size_t)rounds;
 	s->runner = (struct series_runner){
 		.usual_ns = s->previews->about_ns,
-		.jobs = vary_count_jobs(s->previews, (size_t)jobs)};
+		.jobs = series_count_jobs(s->previews, (size_t)jobs)};
 	for (size_t round = 0; round < s->rounds; round++)
 		s->runner.all += shard_has(s->shard, round) ? s->variants.len : 0;
 	s->dir = run_dir_of_options(cli, s->previews->name);

@@ -60,6 +60,11 @@ shards() {
 	[ "$(nproc)" = 1 ] || check "two jobs have a cluster each" test "$(taken_from shard1/{A1,B1})" = "null null"
 	"$KCHAOS" compare shard1 shard2 >joined.out
 	check "together they are one series" says joined 'failed only with A, in 3 of 3 runs.* FAIL: passed 3 of 6'
+	"$KCHAOS" run retries.yaml --project "$project" --repeat 1 --shard 2/2 --jobs 2 --data in-place >alone.out 2>&1
+	check "data in place has one job" says alone "lowered to 1, because all runs use your data in place"
+	sed -E 's/[$][{][A-Z0-9_]+:-([0-9]+)[}]/\1/g' "$top/compose/combined-1.yaml" >fixed.yaml
+	"$KCHAOS" run retries.yaml --project "$project" --repeat 1 --shard 2/2 --jobs 2 --compose fixed.yaml >alone.out 2>&1
+	check "and so has a fixed port" says alone "lowered to 1, because the Compose file has a fixed host port"
 }
 
 # The run goes on without its series, and leaves its cluster to nobody.
@@ -77,3 +82,4 @@ parts=${PARTS:-vary,fixes,shards,killed}
 for part in ${parts//,/ }; do "$part"; done
 [ -z "${KEEP:-}" ] || cp -R "$work" "$KEEP/series"
 check "nothing is left" nothing_left
+project=$project-2 check "nor of a second job" nothing_left

@@ -59,8 +59,9 @@ static char *valid_text(const struct hunt_schedule *schedule)
 	return text;
 }
 
-static struct hunt_outcome validating_run(UNUSED void *arg, const struct hunt_schedule *s,
-					  UNUSED const char *purpose)
+static void validating_run(UNUSED void *arg, const struct hunt_schedule *s,
+			   UNUSED size_t n, UNUSED const char *purpose,
+			   struct hunt_outcome *out)
 {
 	struct hunt_schedule stuck = *s;
 
@@ -79,7 +80,7 @@ static struct hunt_outcome validating_run(UNUSED void *arg, const struct hunt_sc
 				  strstr(a->action, "-client"));
 		}
 	now_ns += schedule_cost_ns(&space, s);
-	return (struct hunt_outcome){.result = HUNT_HELD};
+	*out = (struct hunt_outcome){.result = HUNT_HELD};
 }
 
 static int64_t validating_now(UNUSED void *arg)
@@ -114,16 +115,16 @@ LOOP_TEST(each_schedule_of_an_hour_is_valid, ARRAY_LEN(kept))
 	open_hunted(kept[_i], NULL);
 	free(valid_text(&(struct hunt_schedule){0}));
 	hunt_search(&search, &space,
-		    &(struct hunt_ops){validating_run, validating_now, NULL, 0}, 1,
+		    &(struct hunt_ops){validating_run, validating_now, NULL, 0, 1}, 1,
 		    (struct shard){0}, NS_PER_HOUR);
 	ck_assert_int_gt(now_ns, NS_PER_HOUR / 2);
 }
 
 #define FRAME_NS (30 * NS_PER_S)
 
-static struct hunt_outcome duplicating_run(UNUSED void *arg,
-					   const struct hunt_schedule *s,
-					   UNUSED const char *purpose)
+static void duplicating_run(UNUSED void *arg, const struct hunt_schedule *s,
+			    UNUSED size_t n, UNUSED const char *purpose,
+			    struct hunt_outcome *out)
 {
 	struct hunt_outcome o = {.result = HUNT_HELD};
 
@@ -136,7 +137,7 @@ static struct hunt_outcome duplicating_run(UNUSED void *arg,
 		    str_starts(a->target, "leader"))
 			o.result = HUNT_FAILED;
 	}
-	return o;
+	*out = o;
 }
 
 TEST(the_textbook_duplicate_is_found_within_three_minutes)
@@ -155,7 +156,7 @@ TEST(the_textbook_duplicate_is_found_within_three_minutes)
 		now_ns = FRAME_NS;
 		hunt_search(&search, &space,
 			    &(struct hunt_ops){duplicating_run, validating_now, NULL,
-					       FRAME_NS},
+					       FRAME_NS, 1},
 			    seed, (struct shard){0}, 180 * NS_PER_S);
 		ck_assert_int_eq(search.outcome.result, HUNT_FAILED);
 	}

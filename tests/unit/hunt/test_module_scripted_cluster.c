@@ -85,8 +85,8 @@ static bool episode_is_impossible(const struct hunt_episode *e)
 	return false;
 }
 
-static struct hunt_outcome scripted_run(UNUSED void *arg, const struct hunt_schedule *s,
-					const char *purpose)
+static struct hunt_outcome scripted_outcome(const struct hunt_schedule *s,
+					    const char *purpose)
 {
 	int at = cluster.bug(s);
 	struct hunt_outcome o = {.result = cluster.otherwise,
@@ -100,7 +100,6 @@ static struct hunt_outcome scripted_run(UNUSED void *arg, const struct hunt_sche
 
 	ck_assert(!(s->dropped & WRITER));
 	cluster.fresh_runs += s->needs_fresh_cluster;
-	cluster.now_ns += S(20) + schedule_cost_ns(&space, s);
 	for (size_t i = 0; i < s->len; i++) {
 		o.was_left_out[i] = episode_is_impossible(&s->episodes[i]);
 		o.was_injected[i] = !cluster.injects_nothing && !o.was_left_out[i];
@@ -114,12 +113,24 @@ static struct hunt_outcome scripted_run(UNUSED void *arg, const struct hunt_sche
 	return o;
 }
 
+static void scripted_run(UNUSED void *arg, const struct hunt_schedule *s, size_t n,
+			 const char *purpose, struct hunt_outcome *out)
+{
+	int64_t longest_ns = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		out[i] = scripted_outcome(&s[i], purpose);
+		longest_ns = ns_max(longest_ns, schedule_cost_ns(&space, &s[i]));
+	}
+	cluster.now_ns += S(20) + longest_ns;
+}
+
 static int64_t scripted_now(UNUSED void *arg)
 {
 	return cluster.now_ns;
 }
 
-static const struct hunt_ops ops = {scripted_run, scripted_now, NULL, S(20)};
+static struct hunt_ops ops = {scripted_run, scripted_now, NULL, S(20), 1};
 
 static void script(int (*bug)(const struct hunt_schedule *s), unsigned percent, int seed)
 {
@@ -127,6 +138,7 @@ static void script(int (*bug)(const struct hunt_schedule *s), unsigned percent, 
 
 	cluster = (struct scripted){
 		.bug = bug, .percent = percent, .otherwise = HUNT_HELD};
+	ops.jobs = 1;
 	rng_init(&cluster.rng, (uint64_t)seed, "cluster");
 	space = (struct hunt_space){.len = AIMS, .droppable = 15};
 	for (size_t i = 0; i < AIMS; i++)
@@ -325,12 +337,52 @@ TEST(a_role_that_always_fails_is_preferred_to_one_that_mostly_does)
 	ck_assert_uint_eq(example.failures, SHRINK_REPEATS);
 }
 
-TEST(only_the_last_repeats_start_a_cluster)
+RANGE_TEST(only_the_last_repeats_start_a_cluster_with_any_number_of_jobs, 1, 8)
 {
 	script(bug_of_one_fault, 100, 0);
+	ops.jobs = (size_t)_i;
 	shrink_long_schedule(15);
+	ck_assert_uint_eq(example.repeats, SHRINK_REPEATS);
+	ck_assert_uint_eq(example.failures, SHRINK_REPEATS);
 	ck_assert_uint_eq(cluster.fresh_runs, SHRINK_FRESH_REPEATS);
 	ck_assert(!example.schedule.needs_fresh_cluster);
+}
+
+LOOP_TEST(four_jobs_try_three_times_as_much_within_the_time, SEEDS)
+{
+	size_t episodes[2];
+
+	for (size_t i = 0; i < 2; i++) {
+		script(no_bug, 0, _i);
+		ops.jobs = i ? 4 : 1;
+		hunt_search(&search, &space, &ops, (uint64_t)_i, (struct shard){0},
+			    MINUTES(20));
+		ck_assert_int_le(cluster.now_ns, MINUTES(20));
+		episodes[i] = search.coverage.episodes;
+	}
+	ck_assert_uint_ge(episodes[1], 3 * episodes[0]);
+}
+
+/* Row 0: the run beside it stops the hunt. */
+LOOP_TEST(a_failure_is_kept_whatever_the_runs_beside_it_show, SEEDS)
+{
+	script(bug_of_one_fault, 100, _i);
+	ops.jobs = _i ? 3 : 16;
+	cluster.stops_at = !_i;
+	hunt_search(&search, &space, &ops, (uint64_t)_i, (struct shard){0}, MINUTES(20));
+	ck_assert_int_eq(search.outcome.result, HUNT_FAILED);
+	ck_assert_int_eq(bug_of_one_fault(&search.schedule), search.outcome.episode);
+	ck_assert_uint_lt(cluster.runs - search.outcome.run, ops.jobs);
+}
+
+TEST(a_stop_of_one_job_ends_the_search)
+{
+	script(no_bug, 0, 0);
+	ops.jobs = 3;
+	cluster.stops_at = 1;
+	hunt_search(&search, &space, &ops, 1, (struct shard){0}, MINUTES(20));
+	ck_assert_int_eq(search.outcome.result, HUNT_STOPPED);
+	ck_assert_uint_eq(cluster.runs, 3);
 }
 
 LOOP_TEST(shards_with_different_seeds_divide_the_short_faults, SEEDS)

@@ -367,15 +367,15 @@ static void play_episode(struct hunt *h, struct hunt_episode e)
 	free(key);
 }
 
-static struct hunt_outcome play_schedule(void *arg, const struct hunt_schedule *s,
-					 UNUSED const char *purpose)
+static void play_schedule(void *arg, const struct hunt_schedule *s, UNUSED size_t n,
+			  UNUSED const char *purpose, struct hunt_outcome *out)
 {
 	struct hunt *h = arg;
 
 	for (size_t i = 0; i < s->len; i++)
 		play_episode(h, s->episodes[i]);
 	h->now_ns += schedule_cost_ns(&h->space, s);
-	return (struct hunt_outcome){.result = HUNT_HELD};
+	*out = (struct hunt_outcome){.result = HUNT_HELD};
 }
 
 static int64_t hunt_now(void *arg)
@@ -413,8 +413,9 @@ LOOP_TEST(each_episode_of_a_long_hunt, ARRAY_LEN(shapes))
 	h = (struct hunt){0};
 	ck_assert_int_eq(scenario_read_tree(&h.doc, "x.yaml", text, &d), 0);
 	hunt_space_find(&h.space, h.doc.root, &(struct findings){.run = &run});
-	hunt_search(&search, &h.space, &(struct hunt_ops){play_schedule, hunt_now, &h, 0},
-		    1, (struct shard){0}, 8 * NS_PER_HOUR);
+	hunt_search(&search, &h.space,
+		    &(struct hunt_ops){play_schedule, hunt_now, &h, 0, 1}, 1,
+		    (struct shard){0}, 8 * NS_PER_HOUR);
 	ck_assert_uint_gt(h.played.len, 5);
 	text_list_release(&h.played);
 	hunt_space_release(&h.space);
