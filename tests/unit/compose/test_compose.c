@@ -41,7 +41,7 @@ LOOP_TEST(a_fixed_port_or_network_is_of_one_cluster, ARRAY_LEN(addresses))
 		addresses[_i].port, addresses[_i].port, addresses[_i].rest);
 
 	compose_kit_load(text, &(struct compose_opts){.choose_ports = true});
-	ck_assert_int_eq(diags_count_errors(&diags), 0);
+	ck_assert_uint_eq(diags_count_errors(&diags), 0);
 	ck_assert_int_eq(compose_has_fixed_address(compose), addresses[_i].is_fixed);
 	free(text);
 }
