@@ -26,7 +26,7 @@ case_token() {
 	check "its log is quoted after the set-up" says token 'when api ended, its log said: .*[a-z]'
 	check "the path is found" says token 'path: .*topic orders.*table invoices'
 	check "the token is written nowhere, although the service logs it" lacks token token-of-test
-	check "a reader that commits every 5 s keeps the rate" lacks token 'requests pause'
+	check "a reader that commits every 5 s keeps the rate" lacks token 'records behind; the requests pause'
 }
 
 case_send() {
@@ -51,7 +51,7 @@ case_slow() {
 case_rare() {
 	CLASSPATH="$libraries/java/*" record rare try rare --rehearse --topic orders --body '{id}' -- java RareReader.java 1
 	check "a reader that commits every 30 s gets through" is "$rc" 0 rare
-	check "without a pause, because it keeps polling" lacks rare 'requests pause'
+	check "without a pause, because it keeps polling" lacks rare 'records behind; the requests pause'
 }
 
 case_dying() {
