@@ -33,6 +33,9 @@ wanted = BUGS[app] if variant == "bugs" else LEFT.get(app, {})
 if (app, variant) == ("kafka-go", "bugs"):
     # ReadMessage also drops a record whose commit fails, which depends on the broker that dies.
     problems = [problem for problem in problems if problem["kind"] != "skipped-after-error"]
+if any(b"OutOfOrderSequenceException" in log.read_bytes() for log in pathlib.Path(path).parent.glob("logs/kafka*.log")):
+    # A broker that was killed has refused the retry of a batch that it has. Java's producer then sends it in a new epoch.
+    problems = [problem for problem in problems if problem["kind"] != "sent-again" or not problem["risk"]]
 failures = []
 
 
