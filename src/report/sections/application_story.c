@@ -26,6 +26,17 @@ static struct message client_topics(const struct captured_client *s)
 	return m;
 }
 
+/* Of a client that commits rarely, it is unknown whether it stopped before the first fault or after it. */
+static struct message standstill_text(const struct findings *f, struct subject_outage o)
+{
+	struct message m = MESSAGE(APP_STOOD_STILL, message_duration(o.ns));
+	int64_t at_ns = o.from_ns + ns_min(o.ns / 2, FAULT_WITHIN_NS);
+
+	return at_ns < f->first_fault_ns && f->first_fault_ns < o.from_ns + o.ns
+		       ? m
+		       : message_in_phase(f, m, at_ns);
+}
+
 static struct message client_standstill(const struct findings *f, const struct subject *s)
 {
 	static const enum msg_id comebacks[] = {
@@ -38,8 +49,7 @@ static struct message client_standstill(const struct findings *f, const struct s
 	struct message m = MESSAGE_NONE;
 
 	if (o.ns)
-		m = message_in_phase(f, MESSAGE(APP_STOOD_STILL, message_duration(o.ns)),
-				     o.from_ns + ns_min(o.ns / 2, FAULT_WITHIN_NS));
+		m = standstill_text(f, o);
 	else if (s->comeback == COMEBACK_YES && is_seen &&
 		 s->client->seen->first_success_ns != NEVER &&
 		 !subject_outage_at(f, s, 0))
