@@ -358,6 +358,7 @@ static const struct fix_row application_fix_rows[] = {
 	{"more-copies", PROBLEM(REPLICAS), RANK_SHARES, {if_one_copy_sufficed}, .say = say_more_copies, COSTS(PRICE_TWO_COPIES)},
 	{"no-unclean-elections", PROBLEM(REPLICAS), RANK_SHARES, {if_elections_are_unclean}, .say = say_clean_elections, COSTS(PRICE_CLEAN)},
 	{"exactly-once", PROBLEM(REPROCESSED), RANK_SHARES, {if_has_exactly_once}, {if_outside_kafka}, .say = say_exactly_once},
+	{"exactly-once-writes", PROBLEM(RESENT), RANK_SHARES, {if_has_exactly_once}, {if_has_usual_fix}, .say = say_exactly_once},
 
 	{"catch-errors", PROBLEM(CRASH), RANK_USUAL, .unless = {if_task_failed}, .say = say_catch},
 	{"keep-loop", PROBLEM(NEVER_BACK), RANK_USUAL, {if_error_was_logged}, .say = say_go_on},

@@ -82,6 +82,10 @@ def connector_failed(run: Run, client: Json, problem: Json) -> bool:
     return any(s["state"] == "failed" for c in run.results["application"]["connectors"] for s in c["states"])
 
 
+def is_streams(run: Run, client: Json, problem: Json) -> bool:
+    return any("StreamThread" in (x["client_id"] or "") for x in run.captured(client))
+
+
 def only_in_deployment(run: Run, client: Json, problem: Json) -> bool:
     return problem["in_deployment"] == problem["count"] > 0 and run.did("deploy")
 
@@ -101,7 +105,8 @@ OF_PROBLEM: dict[str, tuple[str, Condition]] = {
     "none-needed": ("sent-again", lambda run, c, p: not any(ids["duplicated"] for ids in run.results["arrivals"])),
     "skip-repetitions": ("sent-again", always),
     "upsert": ("processed-twice", always),
-    "exactly-once": ("processed-twice", lambda run, c, p: any("StreamThread" in (x["client_id"] or "") for x in run.captured(c))),
+    "exactly-once": ("processed-twice", is_streams),
+    "exactly-once-writes": ("sent-again", is_streams),
     "catch-errors": ("crash", lambda run, c, p: bool(run.results["exits"])),
     "replace-client": ("crash", lambda run, c, p: any("fatal" in (x["cause"] or "").lower() for x in run.results["exits"])),
     "replace-stopped-client": ("never-back", lambda run, c, p: "fatal" in p["log"].lower()),

@@ -33,9 +33,14 @@ wanted = BUGS[app] if variant == "bugs" else LEFT.get(app, {})
 if (app, variant) == ("kafka-go", "bugs"):
     # ReadMessage also drops a record whose commit fails, which depends on the broker that dies.
     problems = [problem for problem in problems if problem["kind"] != "skipped-after-error"]
-if any(b"OutOfOrderSequenceException" in log.read_bytes() for log in pathlib.Path(path).parent.glob("logs/kafka*.log")):
-    # A broker that was killed has refused the retry of a batch that it has. Java's producer then sends it in a new epoch.
-    problems = [problem for problem in problems if problem["kind"] != "sent-again" or not problem["risk"]]
+# A broker that was killed may refuse the retry of a batch that it has. Without transactions, Java then sends it in a new epoch.
+was_refused = any(b"OutOfOrderSequenceException" in log.read_bytes() for log in pathlib.Path(path).parent.glob("logs/kafka*.log"))
+if was_refused and any(problem["kind"] == "sent-again" for problem in problems):
+    if app == "spring":
+        wanted["sent-again"] = "none is needed"
+        WARNINGS.add("sent-again")
+    elif (app, variant) == ("streams", "bugs"):
+        wanted["sent-again"] = "exactly_once_v2"
 failures = []
 
 
