@@ -18,6 +18,9 @@ find_sources() {
 	package_sources "$distribution"
 }
 
+# mmdebstrap passes the number of a new pipe to dash, which accepts one digit only. A parallel make and locks use up those numbers.
+with_free_descriptors() { "$@" 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-; }
+
 # bootstrap MODE VARIANT TAR PACKAGE...
 bootstrap() {
 	local mode=$1 variant=$2 tar=$3 codename distribution found include proxy sources
@@ -33,7 +36,7 @@ bootstrap() {
 	proxy=$(apt-config shell proxy Acquire::http::Proxy)
 	if [ -n "$proxy" ]; then eval "$proxy" && export http_proxy=$proxy; fi
 	include=$(printf ',%s' "$@")
-	mmdebstrap "--mode=$mode" "--variant=$variant" "--include=${include#,}" \
+	with_free_descriptors mmdebstrap "--mode=$mode" "--variant=$variant" "--include=${include#,}" \
 		--dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
 		--dpkgopt='path-exclude=/usr/share/man/*/*/*' \
 		"$codename" "$tar" "${sources[@]}"

@@ -26,7 +26,7 @@ install_packages() {
 	proxy=$(apt-config shell proxy Acquire::http::Proxy)
 	if [ -n "$proxy" ]; then eval "$proxy" && export http_proxy=$proxy; fi
 	rm -rf --one-file-system "$1.tmp"
-	unshare -m mmdebstrap --mode=root --variant=apt --format=directory "--include=${packages[*]}" \
+	with_free_descriptors unshare -m mmdebstrap --mode=root --variant=apt --format=directory "--include=${packages[*]}" \
 		--keyring=/usr/share/keyrings/debian-archive-keyring.gpg --dpkgopt=force-unsafe-io \
 		--dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
 		"$release" "$1.tmp" "deb $(mirror) $release main"
