@@ -81,6 +81,13 @@ fake docker '[ $1 = version ] || { echo "no route"; exit 1; }'
 there $get
 check "without a registry and apt, the cause and the next step" said 3 '*cannot pull*no route*needs Debian or Ubuntu; next step*'
 
+machine Linux apt-config
+fake apt-get 'echo "$(. /etc/os-release && echo $ID) /etc/apt/sources.list:1"'
+fake mmdebstrap 'for fd in 3 4 5 6 7 8 9; do [ ! -e /dev/fd/$fd ] || echo "$fd is taken"; done; echo made'
+PATH="$work/bin" /bin/bash -c ". $top/compose/image/root.sh && make_root root.tar bash" >"$work/said" 2>&1 3<&1 4<&1 5<&1 6<&1 7<&1 8<&1 9<&1
+rc=$?
+check "mmdebstrap gets none of the file descriptors of a parallel make" said 0 made
+
 # make_with_fakes TARGET : the Makefile among scripts of which helper.sh fails
 make_with_fakes() {
 	local path
