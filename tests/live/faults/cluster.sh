@@ -10,8 +10,8 @@ export KCHAOS_TEST_MARK=$work/mark
 
 # What Kafka's own tool says of a topic's own configuration.
 configs() {
-	docker exec "$project-kafka1-1" sh -c 'java -Xshare:auto -XX:TieredStopAtLevel=1 -cp "/opt/kafka/libs/*" \
-		kafka.admin.ConfigCommand --bootstrap-server kafka1:19092 --describe --entity-type topics --entity-name orders' 2>&1
+	docker exec -e KAFKA_JVM_PERFORMANCE_OPTS=-XX:TieredStopAtLevel=1 "$project-kafka1-1" /opt/kafka/bin/kafka-configs.sh \
+		--bootstrap-server kafka1:19092 --describe --entity-type topics --entity-name orders 2>&1
 }
 
 # metadata PARTITION EXPRESSION : of p, the partition of orders as kcat shows it
