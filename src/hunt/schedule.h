@@ -129,11 +129,11 @@ enum hunt_result {
 
 struct hunt_outcome {
 	enum hunt_result result;
+	/* in which most of the damage began; -1: unknown */
+	int episode;
 	/* the number of its run */
 	size_t run;
 	struct hunt_failure failure;
-	/* in which most of the damage began; -1: unknown */
-	int episode;
 	/* the workloads that the damage is about, as bits */
 	uint64_t involved;
 	/* All faults of the episode took effect. */
