@@ -21,8 +21,8 @@ topics:
   orders: {partitions: 3, replication: 3, config: {min.insync.replicas: 2}}
 
 workloads:
-  java:              {produce: orders, client: java, rate: 50/s, acks: all}
-  librdkafka:        {produce: orders, rate: 50/s, acks: all}
+  java:              {produce: orders, client: java, rate: 20/s, acks: all}
+  librdkafka:        {produce: orders, rate: 20/s, acks: all}
   java-reader:       {consume: orders, group: java, client: java}
   librdkafka-reader: {consume: orders, group: librdkafka}
 
