@@ -306,14 +306,8 @@ do_remove() {
 }
 
 do_tool() {
-	local class=${1:?usage: tool CLASS ARGS...} id servers=
-	case $class in
-	*.*) ;;
-	ConfigCommand) class=kafka.admin.$class ;;
-	ConsumerGroupCommand) class=org.apache.kafka.tools.consumer.group.$class ;;
-	ReassignPartitionsCommand) class=org.apache.kafka.tools.reassign.$class ;;
-	*) class=org.apache.kafka.tools.$class ;;
-	esac
+	local class id servers=
+	class=$(tool_class "${1:?usage: tool CLASS ARGS...}") || fail "Kafka $version has no tool $1"
 	for id in $(those is_broker); do
 		if do_runs "$id"; then servers+=,$(address "$id" internal); fi
 	done

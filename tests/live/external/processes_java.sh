@@ -32,6 +32,11 @@ logging() {
 
 run_class() { "${jvm[@]}" "$(logging tools-)" "$@"; }
 
+# tool_class NAME : with its package, which differs between Kafka's versions
+tool_class() {
+	grep -ahoE "(org/apache/)?kafka/[a-z/]+/$1\.class" "$jars"/kafka{-tools-[0-9],_}*.jar | sed -n '1 { s/\.class$//; s,/,.,g; p; }'
+}
+
 jars_from_image() {
 	local image
 	image=$(KAFKA_IMAGE='' "$top/compose/image/get.sh" --print) &&
