@@ -51,8 +51,8 @@
 	  "задайте group.protocol=consumer или стратегию, при которой приостанавливаются все партиции: {0} продолжает читать во время кооперативного перераспределения, а Kafka в это время отклоняет его фиксации") \
 	X(REMEDY_KILLED_BEFORE_COMMIT, "close {0} gracefully: it was killed between a record and its commit. After a crash that record always comes again, so make the processing repeatable", \
 	  "закрывайте {0} штатно: он был завершён между записью и её фиксацией. После сбоя такая запись всегда приходит снова, поэтому сделайте обработку повторяемой") \
-	X(REMEDY_RACK_REBALANCE, "remove client.rack from {0}: with it, the group rebalances whenever the racks of its replicas change, and a broker that is down has no rack. It then reads only from leaders", \
-	  "уберите client.rack у {0}: с этой настройкой группа перераспределяется при каждой смене стоек её реплик, а у остановленного брокера стойки нет. Чтение тогда идёт только с лидеров") \
+	X(REMEDY_RACK_REBALANCE, "remove client.rack from {0}: with it, the group rebalances whenever the racks of its replicas change, and before Kafka 4.4 also when a broker goes down. It then reads only from leaders", \
+	  "уберите client.rack у {0}: с этой настройкой группа перераспределяется при каждой смене стоек её реплик, а до Kafka 4.4 и при остановке брокера. Чтение тогда идёт только с лидеров") \
 	X(REMEDY_COMMIT_BY_HAND, "make the processing repeatable, and allow it with at_most: {0} commits after its work, so a record whose commit has not arrived is read again", \
 	  "сделайте обработку повторяемой и разрешите это с помощью at_most: {0} фиксирует смещения после обработки, поэтому запись, чья фиксация не дошла, читается снова") \
 	X(REMEDY_OFFSETS_EXPIRED, "raise offsets.retention.minutes above the longest downtime: {0} read everything again, so the offsets of its empty group had expired", \
