@@ -16,6 +16,10 @@
 	  "Реплики внешнего кластера не сравниваются.") \
 	X(NODE_JOINED, "{0} joined the cluster", \
 	  "{0} вошёл в кластер") \
+	X(NODE_JOINED_EARLY, "{0} joined the cluster, and first responded {1} later", \
+	  "{0} вошёл в кластер и впервые ответил через {1}") \
+	X(NODE_JOINED_SILENT, "{0} joined the cluster, but never responded", \
+	  "{0} вошёл в кластер, но ни разу не ответил") \
 	X(NODE_WAS_AWAY, "{0} stopped responding, for {1}", \
 	  "{0} перестал отвечать на {1}") \
 	X(NODE_STAYED_AWAY, "{0} stopped responding, and did not return", \

@@ -122,6 +122,8 @@ case_scale_out() {
 	maintenance 'add_unreachable 5; admin place 5,1,2 orders; sleep 5'
 	verdict FAIL writes brokers
 	says "no new client could connect to kafka5.*$(seen advertised)"
+	says 'kafka5 joined the cluster, but never responded'
+	never_says 'kafka5 stopped responding'
 }
 
 case_no_controller() {
