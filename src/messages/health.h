@@ -92,8 +92,8 @@
 	  "сделайте у {0} реплик больше, чем `min.insync.replicas`; план составит `kchaos what-if`") \
 	X(FIX_HEALTH_PARTITIONS, "ask `kchaos what-if` what these topics lack, and with `--stop` and `--wait` before each stop", \
 	  "узнайте через `kchaos what-if`, чего не хватает этим топикам, а перед каждой остановкой вызывайте его с `--stop` и `--wait`") \
-	X(FIX_HEALTH_COMMITS, "look for that error in the brokers' logs, and check the ACLs of groups", \
-	  "поищите эту ошибку в логах брокеров и проверьте права на группы") \
+	X(FIX_HEALTH_COMMITS, "look for that error in the brokers' logs; if it denies access, check the ACLs of groups", \
+	  "поищите эту ошибку в логах брокеров; если это отказ в доступе, проверьте права на группы") \
 	X(FIX_HEALTH_RECOVERY, "start {0} or look at its log; if it only needs more time, raise `--wait`", \
 	  "запустите {0} или посмотрите лог; если нужно только больше времени, увеличьте `--wait`")
 /* clang-format on */
