@@ -134,11 +134,11 @@ case_no_controller() {
 	is_prompt
 }
 
-# The bootstrap address outlives the brokers, as a provider's does.
+# As at a provider: the brokers go one at a time, and the bootstrap address outlives them.
 case_replaced() {
 	cluster dedicated 3
 	through_balancer
-	maintenance 'add 4 5 6; place_all 4,5,6; stop 1 2 3'
+	maintenance 'add 4 5 6; place_all 4,2,3; stop 1; place_all 4,5,3; stop 2; place_all 4,5,6; stop 3'
 	verdict PASS
 	discard
 }
