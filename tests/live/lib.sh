@@ -131,9 +131,10 @@ begin() {
 # step ACTION N STEP : of the run begun last, the line of the N-th (from 1) such step of such actions
 step() { grep "\"kind\":\"$1\",\"step\":\"$3\"" "$work/$name/events.jsonl" 2>/dev/null | sed -n "$2p"; }
 
-# await ACTION N STEP : until it is there
+# await ACTION N STEP : until it is there, at most for as long as a row of parts.txt may take
 await() {
-	for _ in $(seq 1800); do
+	local deadline=$((SECONDS + 420))
+	while [ "$SECONDS" -lt "$deadline" ]; do
 		[ -z "$(step "$@")" ] || return 0
 		kill -0 "$pid" 2>/dev/null || break
 		sleep 0.1
