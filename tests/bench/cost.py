@@ -83,7 +83,8 @@ def row(scenario, into):
     up = at(samples, wall(ready))[1]
     (t0, a), (t1, b) = at(samples, wall(phases[0])), at(samples, wall(phases[1]))
     nodes = sum(b[c][0] - a[c][0] for c in b if c in a) / (t1 - t0)
-    own = [e for e in events(into, "instrument.jsonl") if phases[0]["t"] <= e["t"] <= phases[1]["t"]]
+    own = [e for e in events(into, "instrument.jsonl")
+           if e["event"] == "instrument" and phases[0]["t"] <= e["t"] <= phases[1]["t"]]
     ours = (own[-1]["cpu_ns"] - own[0]["cpu_ns"]) / (own[-1]["t"] - own[0]["t"])
     most = max(sum(m for _, m in s.values()) for _, s in samples)
     return (f"| {name} | {sum(c for c, _ in up.values()):.1f} s | {100 * nodes:.0f} % | {100 * ours:.1f} % | {most:.0f} MiB |"
