@@ -115,10 +115,15 @@ def kept():
 
 def main():
     machine, rows = kept()
-    for run in map(Run, sys.argv[1:]):
+    runs = [Run(path) for path in sys.argv[1:]]
+    shipped = [os.path.basename(path)[:-len(".yaml")] for path in sorted(glob.glob("scenarios/*.yaml"))]
+    unchanged = set(shipped).intersection(rows).difference(run.name for run in runs)
+    for run in runs:
+        if unchanged and run.machine() != machine:
+            sys.exit(f"experiments: {PAGE} is unchanged: {run.name} ran on '{run.machine()}', the other rows on '{machine}'. "
+                     "Run all scenarios, or set KAFKA_IMAGE to the image of the other rows.")
         machine = run.machine()
         rows[run.name] = row(run)
-    shipped = [os.path.basename(path)[:-len(".yaml")] for path in sorted(glob.glob("scenarios/*.yaml"))]
     with open(PAGE, "w", encoding="utf-8") as page:
         page.write(HEAD.format(machine=machine) + "".join(rows[name] + "\n" for name in shipped if name in rows))
 
