@@ -95,17 +95,23 @@ static void application_judge_client(const struct findings *f, struct applicatio
 
 /* ---- groups ---- */
 
+/* Members may read different topics. The stall is that of one that is gone, and else of one that kchaos left running. */
+static int member_suspicion(const struct findings *f, const struct application_client *c)
+{
+	if (c->comeback == COMEBACK_NO)
+		return 2;
+	return client_last_downtime(f, c, f->end_ns).to_ns < f->end_ns;
+}
+
 /* A group is judged by its commits, too: a library may go on fetching for an application that takes no more records. */
 static void application_judge_group(const struct findings *f, struct application *a,
 				    struct watch_finding *g)
 {
 	struct application_client *c = NULL;
 
-	/* Members may read different topics. The stall is that of one that is gone. */
 	for (size_t i = 0; i < a->n_clients; i++)
 		if (client_is_member(&a->clients[i], g->name) &&
-		    (!c || (c->comeback != COMEBACK_NO &&
-			    a->clients[i].comeback == COMEBACK_NO)))
+		    (!c || member_suspicion(f, &a->clients[i]) > member_suspicion(f, c)))
 			c = &a->clients[i];
 	if (!c)
 		c = application_entry(a, watch_name(g));

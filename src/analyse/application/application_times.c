@@ -1,5 +1,6 @@
 #include "analyse/application/application_times.h"
 
+#include "analyse/common/faults.h"
 #include "model/plan/action.h"
 
 /* ---- the cluster ---- */
@@ -95,6 +96,52 @@ int64_t client_restarted_ns(const struct findings *f, const struct application_c
 	return last;
 }
 
+static bool event_starts_service(const struct event *e, int32_t service)
+{
+	return e->kind == EVENT_ENGINE && e->node == service && e->name &&
+	       strcmp(e->name, "start") == 0;
+}
+
+/* A start ends it, whoever has asked for that. */
+static struct span service_downtime(const struct findings *f,
+				    const struct action_finding *a, int32_t service)
+{
+	const struct timeline *t = &f->run->timeline;
+	struct span down = fault_downtime(f, a, service);
+
+	for (size_t i = 0; i < t->len && t->at[i].at_ns < down.to_ns; i++)
+		if (t->at[i].at_ns > down.from_ns &&
+		    event_starts_service(&t->at[i], service))
+			down.to_ns = t->at[i].at_ns;
+	return down;
+}
+
+static void downtime_take_later(struct span *last, struct span down, int64_t at_ns)
+{
+	if (span_ns(down) && down.from_ns <= at_ns && down.to_ns > last->to_ns)
+		*last = down;
+}
+
+struct span client_last_downtime(const struct findings *f,
+				 const struct application_client *c, int64_t at_ns)
+{
+	struct span last = {0};
+
+	for (size_t i = 0; c->service != NO_NODE && i < f->n_actions; i++)
+		downtime_take_later(
+			&last, service_downtime(f, &f->actions[i], c->service), at_ns);
+	for (const struct program_finding *p = NULL; (p = client_next_program(f, c, p));)
+		for (const struct program_span *s = p->spans;
+		     s && s < p->spans + p->n_spans; s++)
+			if (s->state == PROGRAM_IS_PAUSED ||
+			    (s->state == PROGRAM_IS_STOPPED &&
+			     client_ended_with(c, p->plan->name, s->from_ns)))
+				downtime_take_later(&last,
+						    (struct span){s->from_ns, s->to_ns},
+						    at_ns);
+	return last;
+}
+
 int64_t client_started_ns(const struct findings *f, const struct application_client *c)
 {
 	const struct program_finding *p = client_next_program(f, c, NULL);
@@ -104,8 +151,7 @@ int64_t client_started_ns(const struct findings *f, const struct application_cli
 	if (p && p->n_spans)
 		return p->spans[0].from_ns;
 	for (size_t i = 0; i < t->len && t->at[i].at_ns < connected_ns; i++)
-		if (t->at[i].kind == EVENT_ENGINE && t->at[i].node == c->service &&
-		    t->at[i].name && strcmp(t->at[i].name, "start") == 0)
+		if (event_starts_service(&t->at[i], c->service))
 			at = t->at[i].at_ns;
 	return at;
 }

@@ -26,6 +26,11 @@ int64_t client_next_touched_ns(const struct findings *f,
 /* When kchaos last started its process again; NEVER: it did not. */
 int64_t client_restarted_ns(const struct findings *f, const struct application_client *c);
 
+/* Of the times in which kchaos had stopped, paused or cut off its process, and that began by `at_ns`, the one that ended
+ * last; empty: there is none. */
+struct span client_last_downtime(const struct findings *f,
+				 const struct application_client *c, int64_t at_ns);
+
 /* Did `restart-application` with `hang` kill its process? */
 bool client_was_killed_in_hang(const struct findings *f,
 			       const struct application_client *c);

@@ -227,7 +227,7 @@ static struct message say_finished(const struct absence_case *x)
 	return MESSAGE(RECOVERED_ENDED, x->c->name, message_when(x->f, x->finished_ns));
 }
 
-static struct message say_may_be_idle(const struct absence_case *x)
+static struct message say_not_seen(const struct absence_case *x)
 {
 	return MESSAGE(APP_CLIENT, x->c->name, MESSAGE_PLAIN(APP_RETURN_UNKNOWN));
 }
@@ -280,9 +280,9 @@ static const struct absence_rule {
 	{RULE(client_crashed_for_good, "planted-clients"), COMEBACK_NO, NULL},
 	{RULE(absence_is_short, "design-outbox"), COMEBACK_YES, NULL},
 	{RULE(writer_may_be_idle, "design-outbox, edited"), COMEBACK_UNKNOWN,
-	 say_may_be_idle},
+	 say_not_seen},
 	{RULE(writer_had_no_input, "worker-without-input"), COMEBACK_UNKNOWN,
-	 say_may_be_idle},
+	 say_not_seen},
 	{RULE(member_moved_to_new_group, "new-group-each-start"), COMEBACK_UNKNOWN,
 	 say_new_group},
 	{RULE(absence_ended_too_soon, "planted-clients, edited"), COMEBACK_UNKNOWN,
@@ -361,20 +361,57 @@ static void client_note_still(struct application_client *c, struct span s)
 		c->still = s;
 }
 
+/* The part of an outage before kchaos touched the process. It is empty if kchaos had taken the process down already: a
+ * group stalls only when records wait, and a last response may follow the request to stop. */
+static struct span outage_first_part(const struct findings *f,
+				     const struct application_client *c, struct span s)
+{
+	struct span down = client_last_downtime(f, c, s.from_ns);
+
+	if (s.from_ns < down.to_ns)
+		return (struct span){down.from_ns, down.from_ns};
+	return (struct span){s.from_ns,
+			     ns_min(s.to_ns, client_next_touched_ns(f, c, s.from_ns))};
+}
+
+/* The parts of an outage that never ended: after the last restart, and after a later pause. `x` has the first part. */
+static void client_judge_last_parts(struct application_client *c, struct absence_case x)
+{
+	const int64_t restarted_ns = client_restarted_ns(x.f, c),
+		      first_end_ns = x.span.to_ns;
+	const struct span down = client_last_downtime(x.f, c, x.f->end_ns);
+
+	if (restarted_ns != NEVER && restarted_ns >= first_end_ns) {
+		x.follows_restart = true;
+		x.span = (struct span){
+			restarted_ns,
+			client_next_touched_ns(x.f, c, restarted_ns + RESTART_STEPS_NS)};
+		client_judge_absence(c, x);
+	}
+	if (down.to_ns >= x.f->end_ns) {
+		if (x.group) /* It has no other member that could have come back. */
+			client_set_doubt(c, say_not_seen(&x));
+	} else if (down.from_ns > restarted_ns && down.to_ns > first_end_ns) {
+		x.span = (struct span){down.to_ns,
+				       client_next_touched_ns(x.f, c, down.to_ns)};
+		client_note_still(c, x.span);
+		client_judge_absence(c, x);
+	}
+}
+
 /* A restart by kchaos ends an outage, but proves nothing: the parts before and after it are judged apart. */
 void client_judge_outage(const struct findings *f, struct application_client *c,
 			 const struct outage *o, const struct watch_finding *group)
 {
 	struct span s = span_within(outage_sure(o),
 				    (struct span){f->begin_ns, f->end_ns});
-	int64_t touched_ns = client_next_touched_ns(f, c, s.from_ns);
-	int64_t restarted_ns = client_restarted_ns(f, c);
-	bool is_cut = touched_ns < s.to_ns;
 	struct absence_case x = {.f = f,
 				 .c = c,
 				 .group = group,
-				 .span = {s.from_ns, ns_min(s.to_ns, touched_ns)},
+				 .span = outage_first_part(f, c, s),
 				 .may_be_idle = o->may_be_idle};
+	int64_t restarted_ns = client_restarted_ns(f, c);
+	bool is_cut = x.span.to_ns < s.to_ns;
 
 	if (rule_is_in_force(f, poisoned_outage_rules) &&
 	    outage_follows_poison(f, c, o, group))
@@ -382,16 +419,11 @@ void client_judge_outage(const struct findings *f, struct application_client *c,
 	/* The capture does not see refused connections, so a client may wait without a failed request. */
 	if (!o->may_be_idle || span_ns(x.span) > 2 * client_idle_ns(f, c))
 		client_note_still(c, x.span);
-	if (group && is_cut && restarted_ns >= touched_ns)
+	if (group && is_cut && restarted_ns >= x.span.to_ns)
 		client_note_still(c, span_within(outage_sure(o),
 						 (struct span){restarted_ns, f->end_ns}));
 	if (o->open || is_cut)
 		client_judge_absence(c, x);
-	if (!o->open || restarted_ns == NEVER || restarted_ns < x.span.to_ns)
-		return;
-	x.follows_restart = true;
-	x.span = (struct span){
-		restarted_ns,
-		client_next_touched_ns(f, c, restarted_ns + RESTART_STEPS_NS)};
-	client_judge_absence(c, x);
+	if (o->open)
+		client_judge_last_parts(c, x);
 }

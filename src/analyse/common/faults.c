@@ -15,9 +15,9 @@ static bool action_needs_reverting(const struct findings *f,
 	return type && type->lasts;
 }
 
-/* Does the action `later` end what `a` did? */
+/* Does the action `later` end what `a` did to this node? */
 static bool action_reverts(const struct action_finding *later,
-			   const struct action_finding *a)
+			   const struct action_finding *a, int32_t node)
 {
 	const struct action_type *type = action_type_find(a->kind);
 
@@ -27,10 +27,11 @@ static bool action_reverts(const struct action_finding *later,
 		return a->effect.n_clients &&
 		       effect_has_client(&later->effect, a->effect.clients);
 	return type && type->reverted_by && strcmp(type->reverted_by, later->kind) == 0 &&
-	       a->nodes.len && ids_has(&later->nodes, a->nodes.id[0]);
+	       ids_has(&later->nodes, node);
 }
 
-static int64_t fault_end_ns(const struct findings *f, const struct action_finding *a)
+static int64_t fault_end_ns(const struct findings *f, const struct action_finding *a,
+			    int32_t node)
 {
 	int64_t end_ns = a->undone_ns == NEVER ? NOT_ENDED : a->undone_ns;
 
@@ -40,7 +41,7 @@ static int64_t fault_end_ns(const struct findings *f, const struct action_findin
 		int64_t at_ns = b->effective_ns == NEVER ? b->done_ns : b->effective_ns;
 
 		if (at_ns != NEVER && at_ns < end_ns && !b->failed &&
-		    action_reverts(b, a))
+		    action_reverts(b, a, node))
 			end_ns = at_ns;
 	}
 	return end_ns;
@@ -59,9 +60,12 @@ void find_faults(struct findings *f)
 	f->first_fault_ns = NO_FAULT;
 	for (struct action_finding *a = f->actions; a && a < f->actions + f->n_actions;
 	     a++) {
+		int32_t first = a->nodes.len ? a->nodes.id[0] : NO_NODE;
+
 		a->is_fault = action_took_place(a) && action_kind_is_fault(a->kind);
 		if (a->is_fault)
-			a->in_effect = (struct span){a->requested_ns, fault_end_ns(f, a)};
+			a->in_effect = (struct span){a->requested_ns,
+						     fault_end_ns(f, a, first)};
 		if (action_took_place(a) && action_kind_begins_fault(a->kind))
 			f->first_fault_ns = ns_min(f->first_fault_ns, a->requested_ns);
 	}
@@ -110,4 +114,12 @@ int fault_behind_downtime(const struct findings *f, int32_t node, int64_t at_ns,
 			       .subject = &node};
 
 	return fault_behind(f, down).action;
+}
+
+struct span fault_downtime(const struct findings *f, const struct action_finding *a,
+			   int32_t node)
+{
+	if (!fault_takes_down(f, a, &node, NULL))
+		return (struct span){0};
+	return (struct span){a->requested_ns, fault_end_ns(f, a, node)};
 }

@@ -43,4 +43,8 @@ struct blame fault_behind(const struct findings *f, struct symptom s);
 int fault_behind_downtime(const struct findings *f, int32_t node, int64_t at_ns,
 			  int64_t earlier_ns);
 
+/* How long this fault kept a node or a service down, which may differ between its nodes; empty: it did not. */
+struct span fault_downtime(const struct findings *f, const struct action_finding *a,
+			   int32_t node);
+
 #endif

@@ -4,6 +4,7 @@
 #include "analyse/application/arrivals.h"
 #include "analyse/application/stalls.h"
 #include "analyse/application/subject.h"
+#include "analyse/common/faults.h"
 #include "analyse/common/records.h"
 #include "base/mem.h"
 #include "expect/verdict.h"
@@ -257,6 +258,86 @@ TEST(a_restart_by_kchaos_is_no_return)
 	clients[0].n_connections = 2;
 	add_pause(20, 102, true);
 	assert_problems("api: never-back");
+}
+
+static char pause_kind[] = "pause", unpause_kind[] = "unpause";
+
+/* The last response came just after the request to take the service down. */
+LOOP_TEST(the_time_in_which_kchaos_keeps_a_service_down_is_no_absence, 4)
+{
+	double back_s = _i / 2 ? 120 : 62;
+
+	add_action(_i % 2 ? kill_kind : pause_kind, &api_id, 50);
+	add_action(_i % 2 ? start_kind : unpause_kind, &api_id, back_s);
+	add_pause(50.03, back_s + 1, true);
+	find_faults(&f);
+	assert_problems("");
+	assert_recovered(VERDICT_PASS);
+}
+
+/* Its silence begins before the pause or in it, and the pause ends by an action or by its duration. */
+LOOP_TEST(a_client_that_stays_silent_after_a_pause_never_came_back, 4)
+{
+	add_action(pause_kind, &api_id, 50);
+	if (_i % 2)
+		add_action(unpause_kind, &api_id, 53);
+	else
+		f.actions[1].undone_ns = AT(53);
+	add_pause(_i / 2 ? 49.9 : 50.03, 140, true);
+	find_faults(&f);
+	assert_problems("api: never-back");
+	ck_assert(story_has("since +43.00 s"));
+}
+
+TEST(a_start_by_somebody_else_ends_the_downtime_of_a_service)
+{
+	add_action(kill_kind, &api_id, 45);
+	service_start.at_ns = AT(50);
+	add_pause(60, 140, true);
+	find_faults(&f);
+	assert_problems("api: never-back");
+}
+
+TEST(a_service_stays_down_when_only_another_one_is_started)
+{
+	int32_t both[] = {run.header.topology.aux_services[1].id, api_id};
+
+	add_action(kill_kind, both, 45);
+	f.actions[1].nodes.len = 2;
+	add_action(start_kind, both, 50);
+	add_pause(45.03, 140, true);
+	find_faults(&f);
+	assert_problems("");
+}
+
+/* With a second member, the stall is that one's. */
+LOOP_TEST(a_member_that_kchaos_has_killed_is_not_blamed_for_its_group, 2)
+{
+	struct outage stall = {
+		.from_latest_ns = AT(46), .to_earliest_ns = AT(140), .open = true};
+	struct watch_finding group = {.name = orders,
+				      .is_group = true,
+				      .is_active = true,
+				      .is_measured = true,
+				      .is_seen_at_end = true,
+				      .unended = &stall,
+				      .stalls = &stall,
+				      .n_stalls = 1};
+	struct client_group member = {.name = orders, .session_timeout_ms = 45000};
+
+	if (_i)
+		(void)add_client(worker);
+	for (size_t i = 0; i < capture.n_clients; i++) {
+		clients[i].fetches = true;
+		clients[i].groups = &member;
+		clients[i].n_groups = 1;
+	}
+	f.watches = &group;
+	f.n_watches = 1;
+	add_action(kill_kind, &api_id, 45);
+	find_faults(&f);
+	assert_problems(_i ? "worker: never-back" : "");
+	assert_recovered(_i ? VERDICT_FAIL : VERDICT_INCONCLUSIVE);
 }
 
 LOOP_TEST(only_a_writer_of_the_same_topic_replaces_a_client, 2)
