@@ -22,7 +22,8 @@ const char *log_last_message(const char *log);
  * and is harmless on a terminal. NULL: the log has no error. Caller frees. */
 char *log_last_error(const char *log, size_t max_chars);
 
-/* The same for the first or last error in `log` whose words, apart from numbers, are in no earlier one, nor in one of `before`. */
+/* The same for the first or last error in `log` whose words, apart from numbers, are in no earlier one, nor in one of `before`.
+ * Without one, the first new line that has no level and says in words that something failed. */
 char *log_new_error(const char *before, const char *log, bool wants_last,
 		    size_t max_chars);
 

@@ -304,9 +304,41 @@ static char *crash_error_kind(const char *line)
 	return strbuf_detach(&kind);
 }
 
+/* "insert failed: timed out", but not "failed: 0" or "error: None" */
+static bool crash_label_has_cause(const char *line, const char *label)
+{
+	static const char *const nothing[] = {"None",      "null",  "nil",  "<nil>",
+					      "undefined", "false", "False"};
+	const char *value = strstr(line, label);
+
+	if (!value)
+		return false;
+	value += strlen(label);
+	for (size_t k = 0; k < ARRAY_LEN(nothing); k++)
+		if (str_starts(value, nothing[k]))
+			return false;
+	return *value && !isdigit((unsigned char)*value);
+}
+
+/* A program without a logger tells of an error in words. */
+static bool crash_line_tells_failure(const struct text_list *l, size_t i)
+{
+	static const char *const words[] = {"could not ", "couldn't ",  "cannot ",
+					    "can't ",     "unable to ", "failed to "};
+	const char *line = l->items[i];
+	bool does = crash_label_has_cause(line, " failed: ") ||
+		    crash_label_has_cause(line, " error: ");
+
+	for (size_t k = 0; k < ARRAY_LEN(words); k++)
+		does |= str_mentions(line, words[k]);
+	return does && log_line_level(line) == LINE_HAS_NO_LEVEL;
+}
+
+typedef bool crash_error_fn(const struct text_list *l, size_t i);
+
 /* Adds the kinds of its errors to `seen`. Returns the first or last line of a new kind; l->len: none. */
 static size_t crash_find_new_error(const struct text_list *l, struct text_list *seen,
-				   bool wants_last)
+				   crash_error_fn *is_error, bool wants_last)
 {
 	enum { KINDS_MAX = 500 };
 	size_t found = l->len;
@@ -316,7 +348,7 @@ static size_t crash_find_new_error(const struct text_list *l, struct text_list *
 		char *kind;
 
 		if (crash_line_is_trailer(l->items[i]) || crash_line_continues(l, i) ||
-		    !crash_line_is_error(l, i))
+		    !is_error(l, i))
 			continue;
 		kind = crash_error_kind(l->items[i]);
 		text_list_add_once(seen, kind);
@@ -356,8 +388,12 @@ char *log_new_error(const char *before, const char *log, bool wants_last,
 	char *quote = NULL;
 	size_t i;
 
-	(void)crash_find_new_error(&old, &seen, false);
-	i = crash_find_new_error(&l, &seen, wants_last);
+	(void)crash_find_new_error(&old, &seen, crash_line_is_error, false);
+	i = crash_find_new_error(&l, &seen, crash_line_is_error, wants_last);
+	if (i == l.len) {
+		(void)crash_find_new_error(&old, &seen, crash_line_tells_failure, false);
+		i = crash_find_new_error(&l, &seen, crash_line_tells_failure, false);
+	}
 	if (i < l.len)
 		quote = crash_quote_fields(l.items[i], max_chars);
 	if (i < l.len && !quote)

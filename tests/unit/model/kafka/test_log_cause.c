@@ -120,6 +120,17 @@ static const struct {
 	{"",
 	 "Exception in thread reader:\nTraceback (most recent call last):\n  File \"a.py\"\nKeyError: 'id'\n",
 	 true, "KeyError: 'id'"},
+	{"stored 1\n",
+	 "stored 2\ncould not store 3 (2013, 'Lost connection')\ncould not store 3 (0, '')\n",
+	 true, "could not store 3 (2013, 'Lost connection')"},
+	{"", "insert failed: connection already closed\n", false,
+	 "insert failed: connection already closed"},
+	{"", "could not store 3\n" TASK_DIES, false,
+	 "Task{id=0} is being killed; caused by: java.net.ConnectException: refused"},
+	{"cannot find user 1\n", "cannot find user 2\n", false, NULL},
+	{"",
+	 "done: 9, failed: 0\nsent 4, error: None\nINFO could not renew the lease yet\n",
+	 false, NULL},
 };
 
 LOOP_TEST(a_living_process_is_quoted_with_an_error_that_is_new, ARRAY_LEN(new_errors))
