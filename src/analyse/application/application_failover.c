@@ -75,7 +75,15 @@ struct failover_case {
 	const struct captured_client *seen;
 	bool of_fetches;
 	struct span span;
+	/* client_last_downtime() at its end */
+	struct span down;
 };
+
+/* kchaos had stopped or paused the process, and left it too little time afterwards. */
+static bool process_was_down(const struct failover_case *x)
+{
+	return x->down.to_ns > x->span.to_ns - SILENCE_LIMIT_NS;
+}
 
 /* The process of the writer also reads, so a stalled reader may have left the writer without input. */
 static bool writer_may_lack_input(const struct failover_case *x)
@@ -109,6 +117,7 @@ static const struct failover_rule {
 	bool (*holds)(const struct failover_case *x);
 	bool is_explained;
 } failover_rules[] = {
+	{RULE(process_was_down, "planted-clients, edited"), true},
 	{RULE(writer_may_lack_input, "planted-clients, edited"), true},
 	{RULE(other_client_took_over, "planted-clients, edited"), true},
 	{OTHERWISE, false},
@@ -142,13 +151,17 @@ static bool client_stalls_in(const struct findings *f, const struct application 
 			     const struct application_client *c,
 			     const struct phase_finding *p, struct span s)
 {
-	for (int of_fetches = 0; of_fetches < 2; of_fetches++)
+	struct failover_case x = {a, c->seen, false, s,
+				  client_last_downtime(f, c, s.to_ns)};
+
+	for (int of_fetches = 0; of_fetches < 2; of_fetches++) {
+		x.of_fetches = of_fetches;
 		if (client_pauses_in(c->seen, of_fetches, s,
 				     p->begin_ns - PAUSE_ONSET_SLACK_NS) &&
-		    !silence_is_explained(
-			    f, &(struct failover_case){a, c->seen, of_fetches, s}))
+		    !silence_is_explained(f, &x))
 			return true;
-	return member_stalls_in(f, c, s);
+	}
+	return member_stalls_in(f, c, s) && !process_was_down(&x);
 }
 
 static bool client_uses_node(const struct findings *f, const struct captured_client *c,

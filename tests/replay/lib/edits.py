@@ -77,8 +77,8 @@ class Edited:
         if restarts:
             self.add_engine_event(service, "start", at + 1)
 
-    def add_action(self, kind: str, node: int, phase: int, at: float) -> None:
-        self.add("events.jsonl", *({"t": ns(at) + i, "event": "action", "phase": phase, "action": 99, "kind": kind, "step": step,
+    def add_action(self, kind: str, node: int, phase: int, at: float, action: int = 99) -> None:
+        self.add("events.jsonl", *({"t": ns(at) + i, "event": "action", "phase": phase, "action": action, "kind": kind, "step": step,
                                     "node": node if step == "effective" else -1, "nodes": [node], "text": ""}
                                    for i, step in enumerate(("requested", "effective", "done"))))
 

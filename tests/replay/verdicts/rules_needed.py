@@ -152,6 +152,13 @@ def add_writer_without_failover(run):
 
 
 @edit(prevents='"no-failover"')
+def process_was_down(run):
+    add_writer_without_failover(run)
+    for index, (kind, at) in enumerate((("pause", 125), ("unpause", 176.5))):
+        run.add_action(kind, run.service("extra"), 7, at, action=100 + index)
+
+
+@edit(prevents='"no-failover"')
 def writer_may_lack_input(run):
     add_writer_without_failover(run)
     run.add_reader("extra", "r", (15, END))
