@@ -56,6 +56,11 @@ enum comeback comeback_after(const struct findings *f, struct absence a)
 				     a.session_ns + CLIENT_REACTS_NS);
 	int64_t silent_ns = a.span.to_ns >= f->end_ns ? span_ns(a.span) : whole_ns;
 
+	if (a.may_be_idle) /* Without requests, it has nothing to write. */
+		silent_ns = ns_min(silent_ns,
+				   span_ns(a.span) - spans_covered(f->pauses.at,
+								   f->pauses.len,
+								   a.span));
 	if (silent_ns <= ns_max(SILENCE_IGNORED_NS, a.has_lag ? a.commit_ns : usual_ns))
 		return COMEBACK_YES;
 	return a.may_be_idle || whole_ns < patience_ns ? COMEBACK_UNKNOWN : COMEBACK_NO;

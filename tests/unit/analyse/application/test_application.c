@@ -243,6 +243,19 @@ TEST(a_silent_producer_may_be_idle)
 	assert_recovered(VERDICT_INCONCLUSIVE);
 }
 
+/* A writer of rejects wrote for the last time 3 s before kchaos paused the requests for a replay. */
+LOOP_TEST(a_writer_may_be_silent_while_the_requests_pause, 2)
+{
+	struct span paused = {AT(103), AT(120)};
+
+	f.pauses = (struct spans){&paused, 1};
+	add_action(kill_kind, &api_id, 118);
+	add_action(start_kind, &api_id, 119);
+	add_pause(100, 121, _i);
+	assert_problems("");
+	assert_recovered(_i ? VERDICT_INCONCLUSIVE : VERDICT_PASS);
+}
+
 TEST(a_client_has_the_time_of_a_session_to_return)
 {
 	spans[1].to_ns = spans[2].from_ns = AT(95);
