@@ -106,7 +106,7 @@ progress = $(if $(V),,$(eval STEPS += .)$(if $(word 2,$(STEPS)),,echo "make: com
 link     = mkdir -p $(@D); $(if $(V),,[ ! -t 2 ] || printf '\033[K' >&2;) $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
 .PHONY: all setup image system-librdkafka run test test-all test-soak test-due test-slice test-random test-unit test-kept coverage test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
-        sources tidy-tests cppcheck shellcheck lint-python lint-java lint-javascript lint-lua actionlint \
+        sources tidy-tests cppcheck shellcheck lint-python lint-java lint-javascript lint-lua actionlint lint-tools \
         page install uninstall archive deb dist container clean help FORCE
 .DELETE_ON_ERROR:
 
@@ -383,9 +383,13 @@ lint-lua:
 actionlint:
 	$(Q)$(LINTER) actionlint .github/workflows/*.yml docs/ci/github.yml
 
-# The quick ones first, and those that use all processors last.
-lint:                                   ## everything that reads the code without running it
+lint-tools:                             ## install all that `make lint` needs, which then downloads nothing
 	$(Q)compose/host/packages.sh build lint
+	$(Q)$(call libraries,pytest junit)
+	$(Q)for tool in ruff mypy eslint actionlint; do $(LINTER) $$tool --version >/dev/null || exit; done
+
+# The quick ones first, and those that use all processors last.
+lint: lint-tools                        ## everything that reads the code without running it
 	$(Q)$(MAKE) --no-print-directory -j$(JOBS) -k fmt-check test-files layers codes lint-python lint-java lint-javascript lint-lua actionlint \
 	  shellcheck headers syntax cppcheck tidy-tests tidy
 	$(Q)$(if $(KEEP_LINTED),,tests/support/tools/linted write;) echo "lint: clean"
