@@ -1,4 +1,4 @@
-# kchaos - see `make help`. Needs GNU make, a C11 compiler and pkg-config.
+# kchaos - see `make help`. Needs GNU make, a C23 compiler (compose/host/compiler.sh) and pkg-config.
 
 CC      ?= cc
 MODE    ?= release
@@ -15,12 +15,14 @@ SYSTEM  := $(shell uname -s)
 # With these settings of glibc's malloc, gcc takes a seventh less time, and clang's analyzer a quarter.
 MALLOC  := GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=1000
 PKG_CONFIG := compose/host/pkg-config.sh
+COMPILER   := compose/host/compiler.sh
+llvm        = $(shell $(COMPILER) --llvm $(1))
 
 # What Linux has on top of POSIX stays in os_linux.c; elsewhere, and by PORTABLE=1 on Linux, too, kchaos is built without.
 OS      := $(if $(PORTABLE),portable,$(if $(filter Linux,$(SYSTEM)),linux,portable))
 OTHEROS := $(if $(filter linux,$(OS)),portable,linux)
 
-STD     := -std=c11 -D_XOPEN_SOURCE=700 -D_DEFAULT_SOURCE -D_DARWIN_C_SOURCE -Isrc -DKCHAOS_VERSION='"$(VERSION)"' -DKCHAOS_DATADIR='"$(PREFIX)/share/kchaos"'
+STD     := -std=c23 -D_XOPEN_SOURCE=700 -D_DEFAULT_SOURCE -D_DARWIN_C_SOURCE -Isrc -DKCHAOS_VERSION='"$(VERSION)"' -DKCHAOS_DATADIR='"$(PREFIX)/share/kchaos"'
 WARN    := -Wall -Wextra -Wpedantic -Wshadow -Wvla -Wundef -Wwrite-strings \
            -Wstrict-prototypes -Wmissing-prototypes -Wold-style-definition \
            -Wpointer-arith -Wcast-qual -Wconversion -Wformat=2 -Wswitch-enum \
@@ -164,6 +166,7 @@ levelled = $(patsubst -O2,$(level),$(CFLAGS_ALL))
 $(OBJECTS)/tests/unit/%.o: levelled = $(filter-out -O% -D_FORTIFY_SOURCE=2 --coverage,$(CFLAGS_ALL))
 $(OBJECTS)/tests/support/%.o: levelled = $(filter-out --coverage,$(CFLAGS_ALL:-O2=-O1))
 $(LATE): levelled += -DLATE_CURL='"$(LATE_CURL)"' -DLATE_PCAP='"$(LATE_PCAP)"'
+$(call obj,$(ASSETS)): levelled += --embed-dir=.
 cflags   = $(if $(filter $@,$(KAFKAOBJ)),$(levelled),$(subst $(RDKAFKA_CFLAGS),,$(levelled)))
 compile  = mkdir -p $(@D); $(call progress,$(words $(STEPS) .): $*) $(MALLOC) $(CC) $(cflags) -MMD -MP -c -o $@ $<
 $(OBJECTS)/%.o: %.c $(OBJECTS)/flags
@@ -194,7 +197,8 @@ $(BUILDID): FORCE
 $(OBJECTS)/flags: FORCE
 	$(Q)for module in $(PKGS); do $(PKG_CONFIG) --exists $$module || \
 	  { echo "make: pkg-config does not find the library $$module; next step: make setup" >&2; exit 3; }; done
-	$(Q)mkdir -p $(@D); echo '$(subst ','\'',$(CC) $(CFLAGS_ALL))' | cmp -s - $@ || echo '$(subst ','\'',$(CC) $(CFLAGS_ALL))' > $@
+	$(Q)mkdir -p $(@D); echo '$(subst ','\'',$(CC) $(CFLAGS_ALL))' | cmp -s - $@ || \
+	  { CC='$(CC)' $(COMPILER) && echo '$(subst ','\'',$(CC) $(CFLAGS_ALL))' > $@; }
 FORCE:
 
 ifdef RDKAFKA
@@ -338,7 +342,7 @@ layers:                                 ## includes point downwards only, names 
 compile_commands.json: FORCE $(RDKAFKA:%=%/libs) ## for clangd and clang-tidy
 	$(Q)tests/support/tools/compdb '$(subst ','\'',$(CC) $(filter-out -Werror,$(CFLAGS_ALL)) -Itests/support/kit)' $(filter %.c,$(CFILES)) > $@
 
-TIDY    := $(MALLOC) clang-tidy --quiet -p .
+TIDY     = $(MALLOC) $(call llvm,clang-tidy) --quiet -p .
 # analyse NAME,COMMAND : runs COMMAND for each of the files on its input that has changed since it was clean
 analyse  = xargs tests/support/tools/lint_changed.py --stamps $(BUILD)/$(1) --run "$(2)"
 tidy: compile_commands.json             ## clang-tidy on src/: the files that changed since they were clean, here or in the last `make lint`
@@ -353,7 +357,7 @@ tidy-tests: compile_commands.json       ## clang-tidy on the C files under tests
 	$(Q)$(call lint,c-tests,grep '\.c$$' | $(call analyse,tidy,$(TIDY) --header-filter='$$(printf '%s|' $$files)src/.*'))
 
 # cppcheck 2.10 takes the colons of _Generic for those of a conditional. With -D alone, it would try no other #if.
-CPPCHECK := cppcheck --quiet --std=c11 --enable=warning,performance,portability --inline-suppr --error-exitcode=1 -Isrc \
+CPPCHECK := cppcheck --quiet --enable=warning,performance,portability --inline-suppr --error-exitcode=1 -Isrc \
   '-D_Generic(...)=chosen' --max-configs=12
 cppcheck:
 	$(Q)echo $(ALLSRC) | $(call analyse,cppcheck,$(CPPCHECK))
@@ -369,13 +373,13 @@ lint-python:                            ## ruff; for what is no test also annota
 
 lint-java:                              ## javac with all warnings on the JUnit extension
 	$(Q)$(call libraries,junit)
-	$(Q)javac --release 17 -Xlint:all -Werror -cp 'build/libraries/junit/*' -d build/tools/classes \
+	$(Q)javac --release 25 -Xlint:all -Werror -cp 'build/libraries/junit/*' -d build/tools/classes \
 	  src/fixtures/junit/*.java tests/live/application/fixtures/*.java
 
 lint-javascript:                        ## eslint; for what is no test also tsc
 	$(Q)$(call lint,javascript,xargs $(LINTER) eslint --config tests/support/lint/eslint.config.mjs --max-warnings 0)
 	$(Q)$(call lint,javascript-types,xargs $(LINTER) tsc --allowJs --checkJs --noEmit --strict --skipLibCheck \
-	  --target es2022 --module nodenext --typeRoots build/tools/node/node_modules/@types --types node)
+	  --target es2025 --module nodenext --typeRoots build/tools/node/node_modules/@types --types node)
 
 lint-lua:
 	$(Q)luacheck --quiet --no-color src/stores/*.lua
@@ -401,7 +405,7 @@ fmt-check:
 
 fuzz:                                   ## run each libFuzzer target for FUZZ_SECONDS (60), or those in FUZZ
 	$(Q)compose/host/packages.sh build fuzz
-	$(Q)$(MAKE) --no-print-directory -j2 MODE=fuzz CC=clang fuzzers
+	$(Q)$(MAKE) --no-print-directory -j2 MODE=fuzz CC=$(call llvm,clang) fuzzers
 	$(Q)tests/support/tools/fuzz $${FUZZ_SECONDS:-60} $(FUZZ)
 
 fuzzers: $(FUZZERS)

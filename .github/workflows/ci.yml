@@ -25,9 +25,13 @@ jobs:
       KAFKA_IMAGE: ${{ matrix.image }}
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
+        with:
+          python-version-file: .python-version
       - run: sudo compose/host/packages.sh build
+      - run: compose/host/compiler.sh --install "$RUNNER_TEMP/gcc" >>"$GITHUB_PATH"
       - run: make run
-      - run: sudo compose/host/packages.sh test
+      - run: sudo env PATH="$PATH" compose/host/packages.sh test
       - run: make test ALL_KEPT=1
       - if: failure()
         uses: actions/upload-artifact@v7
@@ -44,12 +48,21 @@ jobs:
       - name: Install Git, which tells what has changed since the last lint
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates git make python3-pip python3-venv
+          apt-get install -y --no-install-recommends ca-certificates git make
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
-      - run: compose/host/packages.sh build lint
+      - uses: mamba-org/setup-micromamba@v3
+      - run: compose/host/packages.sh build
+      - run: compose/host/compiler.sh --install "$RUNNER_TEMP/gcc" >>"$GITHUB_PATH"
+      - name: Install Python, Node.js, Java and Maven
+        run: |
+          tools=$RUNNER_TEMP/tools
+          micromamba create -q -y -p "$tools" --override-channels -c conda-forge "python=$(cat .python-version)" pip nodejs=26 openjdk=25 maven
+          cd "$RUNNER_TEMP"
+          PATH=$tools/bin:$PATH mvn -q -B dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory="$tools"
+          printf '%s\n' "$tools/bin" "$tools/apache-maven-3.10.3/bin" >>"$GITHUB_PATH"
       - run: make lint
 
   macos:

@@ -45,6 +45,8 @@ jobs:
         run: |
           sed -i "s|<owner>/<name>\(.*\)@main|$GITHUB_REPOSITORY\1@$GITHUB_REF_NAME|" docs/ci/github.yml
       - run: compose/host/packages.sh build engine page
+      - uses: mamba-org/setup-micromamba@v3
+      - run: compose/host/compiler.sh --install "$RUNNER_TEMP/gcc" >>"$GITHUB_PATH"
       - run: make archive container
       - name: Run a scenario from the archive
         run: |

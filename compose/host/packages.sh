@@ -82,6 +82,29 @@ need() {
 	"$@" >/dev/null 2>&1 || missing+=("$package")
 }
 
+# at_least VERSION COMMAND... : for tools that distributions have only in older versions. The command prints the version.
+at_least() {
+	local found
+	found=$("${@:2}" 2>/dev/null </dev/null | grep -oE '[0-9]+(\.[0-9]+)*' | sed -n 1p) || true
+	awk -v found="$found" -v wanted="$1" 'BEGIN { split(found, f, "."); split(wanted, w, ".")
+		exit !(f[1] + 0 > w[1] + 0 || f[1] + 0 == w[1] + 0 && f[2] + 0 >= w[2] + 0) }' ||
+		fail "$2 $1 or newer is needed, and the PATH has ${found:-none}; next step: install it, and put it first on the PATH"
+}
+
+need_python() { at_least "$(<"${0%/*}/../../.python-version")" python3 --version; }
+
+need_node() {
+	at_least 26 node --version
+	need npm has npm
+}
+
+# need_llvm TOOL
+need_llvm() {
+	local command
+	command=$("${0%/*}/compiler.sh" --llvm "$1")
+	need "$command" has "$command"
+}
+
 # libraries PACKAGE:MODULE...
 libraries() {
 	local pair
@@ -120,16 +143,8 @@ client_package() {
 	fi
 }
 
-clang_runtime() { compgen -G "$(clang -print-resource-dir)/lib/*/libclang_rt.fuzzer*"; }
-
-# The sanitizers' and fuzzer's runtime is a package named after clang's version.
-clang_runtime_package() {
-	local version
-	if ! has apt-cache; then echo libclang-rt-dev && return; fi
-	version=$(clang -dumpversion 2>/dev/null || apt-cache depends clang 2>/dev/null | grep -om1 'clang-[0-9]*' || true)
-	version=${version#clang-}
-	echo "libclang-rt-${version%%.*}-dev"
-}
+# fuzzer_runtime CLANG
+fuzzer_runtime() { compgen -G "$("$1" -print-resource-dir)/lib/*/libclang_rt.fuzzer*"; }
 
 c_headers() { cc -E - <<<'#include <stdio.h>'; }
 
@@ -170,7 +185,7 @@ group_test() {
 	local group
 	group_build
 	group_unit
-	need python3 has python3
+	need_python
 	is_linux || return 0
 	for group in engine witness ci shells writeup; do "group_$group"; done
 }
@@ -188,15 +203,19 @@ group_helper() {
 }
 
 group_java() {
-	need maven has mvn
-	need default-jdk-headless has javac
+	at_least 25 javac --version
+	at_least 3.10 mvn -B --version
 }
 
 group_lint() {
 	local tool
 	group_java
 	group_unit
-	for tool in clang clang-tidy clang-format cppcheck shellcheck npm; do
+	need_python
+	need_node
+	need_llvm clang
+	need_llvm clang-tidy
+	for tool in clang-format cppcheck shellcheck; do
 		need "$tool" has "$tool"
 	done
 	need lua-check has luacheck
@@ -208,8 +227,10 @@ group_coverage() {
 }
 
 group_fuzz() {
-	need clang has clang
-	clang_runtime >/dev/null 2>&1 || missing+=("$(clang_runtime_package)")
+	local clang
+	clang=$("${0%/*}/compiler.sh" --llvm clang)
+	need_llvm clang
+	need "libclang-rt${clang#clang}-dev" fuzzer_runtime "$clang"
 }
 
 group_witness() {
@@ -242,7 +263,7 @@ group_page() {
 
 group_browser() {
 	need xz-utils has xz
-	need npm has npm
+	need_node
 	has chromium-browser || has google-chrome || need chromium has chromium
 }
 

@@ -113,23 +113,23 @@ int admin_delete_group(struct cluster *c, const char *group, int64_t timeout_ns,
 
 /* What replaces all of these functions in tests, whose clusters have no brokers: member `admin` in cluster_ops.h. */
 struct admin_ops {
-	__typeof__(admin_topic_config) *topic_config;
-	__typeof__(admin_set_topic_config) *set_topic_config;
-	__typeof__(admin_min_insync) *min_insync;
-	__typeof__(admin_quota) *quota;
-	__typeof__(admin_set_quota) *set_quota;
-	__typeof__(admin_elect) *elect;
-	__typeof__(admin_replicas) *replicas;
-	__typeof__(admin_reassign) *move;
-	__typeof__(admin_is_reassigning) *is_reassigning;
-	__typeof__(admin_count_partitions) *count_partitions;
-	__typeof__(admin_add_partitions) *add_partitions;
-	__typeof__(admin_change_voter) *change_voter;
-	__typeof__(admin_coordinator) *coordinator;
-	__typeof__(admin_replica_lags) *replica_lags;
-	__typeof__(admin_log_dir_is_offline) *log_dir_is_offline;
-	__typeof__(admin_delete_topic) *delete_topic;
-	__typeof__(admin_delete_group) *delete_group;
+	typeof(admin_topic_config) *topic_config;
+	typeof(admin_set_topic_config) *set_topic_config;
+	typeof(admin_min_insync) *min_insync;
+	typeof(admin_quota) *quota;
+	typeof(admin_set_quota) *set_quota;
+	typeof(admin_elect) *elect;
+	typeof(admin_replicas) *replicas;
+	typeof(admin_reassign) *move;
+	typeof(admin_is_reassigning) *is_reassigning;
+	typeof(admin_count_partitions) *count_partitions;
+	typeof(admin_add_partitions) *add_partitions;
+	typeof(admin_change_voter) *change_voter;
+	typeof(admin_coordinator) *coordinator;
+	typeof(admin_replica_lags) *replica_lags;
+	typeof(admin_log_dir_is_offline) *log_dir_is_offline;
+	typeof(admin_delete_topic) *delete_topic;
+	typeof(admin_delete_group) *delete_group;
 };
 
 #endif

@@ -231,8 +231,9 @@ static void restart(struct replica_log_reader *r)
 	r->next = r->span->from;
 	r->segment[0] = '\0';
 	r->in_segment = r->is_at_end = r->is_settled = false;
-	rewind(r->batch_index->file);
-	if (r->record && ftruncate(fileno(r->batch_index->file), 0) < 0)
+	clearerr(r->batch_index->file);
+	if (fseek(r->batch_index->file, 0, SEEK_SET) < 0 ||
+	    (r->record && ftruncate(fileno(r->batch_index->file), 0) < 0))
 		replica_log_set_result(
 			r, REPLICA_UNREAD, -1,
 			xstrdup("the folder for temporary files cannot be written"));

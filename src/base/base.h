@@ -2,15 +2,13 @@
 #ifndef BASE_BASE_H
 #define BASE_BASE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #include "base/banned.h"
 
 #define PRINTF_LIKE(fmt, args) __attribute__((format(printf, fmt, args)))
-#define NORETURN               __attribute__((noreturn))
-#define UNUSED                 __attribute__((unused))
+#define UNUSED                 [[maybe_unused]]
 #define ARRAY_LEN(a)           (sizeof(a) / sizeof((a)[0]))
 
 #define NS_PER_US   INT64_C(1000)

@@ -1,5 +1,7 @@
 #include "base/clock.h"
 
+#include <stdckdint.h>
+
 #include "base/os.h"
 
 static int64_t read_clock(clockid_t id)
@@ -43,7 +45,7 @@ struct timespec clock_abstime(const struct clock *c, int64_t at_ns)
 {
 	int64_t mono;
 
-	if (__builtin_add_overflow(c->mono_start_ns, at_ns, &mono))
+	if (ckd_add(&mono, c->mono_start_ns, at_ns))
 		mono = INT64_MAX; /* "for ever": the start is never negative */
 	if (mono < 0)
 		mono = 0;
@@ -143,20 +145,20 @@ static bool clock_parse_time(const char **p, struct tm *tm)
 	       tm->tm_min <= 59 && tm->tm_sec <= 60; /* 60: a leap second */
 }
 
-bool clock_parse_rfc3339(const char *p, int64_t *out_wall_ns)
+bool clock_parse_rfc3339(const char *text, int64_t *out_wall_ns)
 {
 	struct tm tm = {0};
 	int64_t ns, offset_s, wall;
 
-	if (!clock_parse_date(&p, &tm) || (*p != 'T' && *p != ' '))
+	if (!clock_parse_date(&text, &tm) || (*text != 'T' && *text != ' '))
 		return false;
-	p++;
-	if (!clock_parse_time(&p, &tm) || !clock_parse_fraction(&p, &ns) ||
-	    !clock_parse_zone(&p, &offset_s) || *p != '\0')
+	text++;
+	if (!clock_parse_time(&text, &tm) || !clock_parse_fraction(&text, &ns) ||
+	    !clock_parse_zone(&text, &offset_s) || *text != '\0')
 		return false;
 	/* Docker's "never" is the year 1, which is not to be had in int64 ns. */
-	if (__builtin_mul_overflow((int64_t)timegm(&tm) - offset_s, NS_PER_S, &wall) ||
-	    __builtin_add_overflow(wall, ns, &wall))
+	if (ckd_mul(&wall, (int64_t)timegm(&tm) - offset_s, NS_PER_S) ||
+	    ckd_add(&wall, wall, ns))
 		return false;
 	*out_wall_ns = wall;
 	return true;

@@ -37,16 +37,16 @@ out:
 	return rc;
 }
 
-bool file_write_all(int fd, const char *p, size_t n)
+bool file_write_all(int fd, const char *bytes, size_t n)
 {
 	while (n > 0) {
-		ssize_t done = write(fd, p, n);
+		ssize_t done = write(fd, bytes, n);
 
 		if (done < 0 && errno == EINTR)
 			continue;
 		if (done <= 0)
 			return false;
-		p += done;
+		bytes += done;
 		n -= (size_t)done;
 	}
 	return true;

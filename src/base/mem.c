@@ -4,7 +4,7 @@
 
 #include <stdarg.h>
 
-NORETURN void out_of_memory(size_t n, size_t size)
+[[noreturn]] void out_of_memory(size_t n, size_t size)
 {
 	(void)fprintf(stderr, "kchaos: out of memory (%zu x %zu bytes) [%s]\n", n, size,
 		      code_text(CODE_NO_RESOURCE));

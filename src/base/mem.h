@@ -8,7 +8,7 @@
 
 #include "base/base.h"
 
-NORETURN void out_of_memory(size_t n, size_t size);
+[[noreturn]] void out_of_memory(size_t n, size_t size);
 
 /* All return zeroed (x*alloc) or copied memory; the caller frees it. */
 void *xcalloc(size_t n, size_t size);

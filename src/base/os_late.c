@@ -46,14 +46,14 @@ static void *late_function(_Atomic(void *) *known, const char *library, const ch
 }
 
 /* Defines the function. In its body, `real` is the library's. */
-#define LATE(library, type, name, parameters, body)                        \
-	type name parameters;                                              \
-	type name parameters                                               \
-	{                                                                  \
-		static _Atomic(void *) known;                              \
-		__typeof__(name) *real = __extension__(__typeof__(name) *) \
-			late_function(&known, library, #name);             \
-		body;                                                      \
+#define LATE(library, type, name, parameters, body)                \
+	type name parameters;                                      \
+	type name parameters                                       \
+	{                                                          \
+		static _Atomic(void *) known;                      \
+		typeof(name) *real = __extension__(typeof(name) *) \
+			late_function(&known, library, #name);     \
+		body;                                              \
 	}
 
 typedef int with_option(void *handle, int option, ...);

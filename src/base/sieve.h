@@ -2,7 +2,6 @@
 #ifndef BASE_SIEVE_H
 #define BASE_SIEVE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct sieve {

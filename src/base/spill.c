@@ -141,7 +141,7 @@ void spill_unmap_file(void *at, size_t bytes)
 /* Unlike madvise(), a new mapping in the same place also frees the page tables, and does the same on all systems. */
 void spill_step(void)
 {
-	static _Thread_local unsigned steps;
+	static thread_local unsigned steps;
 
 	if (++steps % STEPS_PER_TRIM)
 		return;

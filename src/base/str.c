@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
+#include <stdckdint.h>
 #include <strings.h>
 
 struct str_unit {
@@ -28,8 +29,7 @@ static bool str_parse_scaled(const char *text, size_t len, int64_t factor, int64
 	size_t i = 0;
 
 	for (; i < len && text[i] >= '0' && text[i] <= '9'; i++)
-		if (__builtin_mul_overflow(whole, 10, &whole) ||
-		    __builtin_add_overflow(whole, text[i] - '0', &whole))
+		if (ckd_mul(&whole, whole, 10) || ckd_add(&whole, whole, text[i] - '0'))
 			return false;
 	if (i == 0)
 		return false;
@@ -44,13 +44,13 @@ static bool str_parse_scaled(const char *text, size_t len, int64_t factor, int64
 		if (i == first)
 			return false;
 	}
-	if (i != len || __builtin_mul_overflow(whole, factor, &whole))
+	if (i != len || ckd_mul(&whole, whole, factor))
 		return false;
 	common = common_divisor(factor, part_unit); /* factor * part might not fit */
 	grain = part_unit / common;
 	if (part % grain != 0)
 		return false; /* finer than the unit we count in */
-	return !__builtin_add_overflow(whole, part / grain * (factor / common), out);
+	return !ckd_add(out, whole, part / grain * (factor / common));
 }
 
 static bool str_parse_with_unit(const char *text, const struct str_unit *units, size_t n,
@@ -100,7 +100,7 @@ bool str_to_duration(const char *text, int64_t *out_ns)
 		size_t len = digits + strcspn(text + digits, "0123456789.");
 
 		if (!str_parse_duration_part(text, len, &unit, &part) ||
-		    __builtin_add_overflow(sum, part, &sum))
+		    ckd_add(&sum, sum, part))
 			return false;
 		text += len;
 	} while (*text);

@@ -7,8 +7,6 @@
 #ifndef BASE_SYSTEM_TEXT_H
 #define BASE_SYSTEM_TEXT_H
 
-#include <stdbool.h>
-
 enum system_error {
 	SYSTEM_NO_ERROR,
 	SYSTEM_NO_SPACE,

@@ -359,7 +359,7 @@ static const struct request_type request_types[] = {
 	{CAPTURED_STREAMS_HEARTBEAT, 0, 1, 0, member_read_request,
 	 heartbeat_read_response, false},
 };
-_Static_assert(ARRAY_LEN(request_types) <= 32, "a bit for each");
+static_assert(ARRAY_LEN(request_types) <= 32, "a bit for each");
 
 uint32_t request_type_bit(const struct request_type *type)
 {

@@ -86,51 +86,51 @@ int docker_ready(struct cluster *c, int64_t timeout_ns, const struct progress *p
 
 /* helper_container.c */
 enum { HELP_OUTPUT_MAX = 64 * 1024, HELP_TIMEOUT_S = 30 };
-__typeof__(cluster_help) docker_help;
-__typeof__(cluster_exec) docker_exec;
-__typeof__(cluster_exec_streamed) docker_exec_streamed;
-__typeof__(cluster_read_dir) docker_read_dir;
+typeof(cluster_help) docker_help;
+typeof(cluster_exec) docker_exec;
+typeof(cluster_exec_streamed) docker_exec_streamed;
+typeof(cluster_read_dir) docker_read_dir;
 /* Drops every capability but `caps`, as in struct helper_job. */
 void helper_put_rights(struct container_spec *s, const char *caps);
 
 /* docker_disconnect.c */
-__typeof__(cluster_addresses) docker_addresses;
-__typeof__(cluster_saved_endpoints) docker_saved_endpoints;
-__typeof__(cluster_disconnect) docker_disconnect;
-__typeof__(cluster_reconnect) docker_reconnect;
-__typeof__(cluster_shares_network) docker_shares_network;
-__typeof__(cluster_network_count) docker_network_count;
+typeof(cluster_addresses) docker_addresses;
+typeof(cluster_saved_endpoints) docker_saved_endpoints;
+typeof(cluster_disconnect) docker_disconnect;
+typeof(cluster_reconnect) docker_reconnect;
+typeof(cluster_shares_network) docker_shares_network;
+typeof(cluster_network_count) docker_network_count;
 
 /* docker_faults.c */
-__typeof__(cluster_limits) docker_limits;
-__typeof__(cluster_can) docker_can;
-__typeof__(cluster_limit_cpu) docker_limit_cpu;
-__typeof__(cluster_limit_memory) docker_limit_memory;
+typeof(cluster_limits) docker_limits;
+typeof(cluster_can) docker_can;
+typeof(cluster_limit_cpu) docker_limit_cpu;
+typeof(cluster_limit_memory) docker_limit_memory;
 
 /* docker_data.c */
-__typeof__(cluster_disk) docker_disk;
+typeof(cluster_disk) docker_disk;
 
 /* storage.c */
-__typeof__(cluster_data_owner) docker_data_owner;
+typeof(cluster_data_owner) docker_data_owner;
 
 /* docker_stop.c */
-__typeof__(cluster_stop) docker_stop_node;
-__typeof__(cluster_kill) docker_kill_node;
+typeof(cluster_stop) docker_stop_node;
+typeof(cluster_kill) docker_kill_node;
 
 /* docker_recreate.c */
 #define SUCCESSOR_SUFFIX "-kchaos-next" /* of a container that has not all data yet */
-__typeof__(cluster_can_recreate) docker_can_recreate;
-__typeof__(cluster_recreate) docker_recreate;
+typeof(cluster_can_recreate) docker_can_recreate;
+typeof(cluster_recreate) docker_recreate;
 
 /* docker_adopted.c */
-__typeof__(cluster_remember) docker_remember;
-__typeof__(cluster_recall) docker_recall;
-__typeof__(cluster_restore) docker_restore;
+typeof(cluster_remember) docker_remember;
+typeof(cluster_recall) docker_recall;
+typeof(cluster_restore) docker_restore;
 
 /* docker_join.c */
-__typeof__(cluster_plan_join) docker_plan_join;
-__typeof__(cluster_join_network) docker_join_network;
-__typeof__(cluster_leave_network) docker_leave_network;
+typeof(cluster_plan_join) docker_plan_join;
+typeof(cluster_join_network) docker_join_network;
+typeof(cluster_leave_network) docker_leave_network;
 
 /* ---- nodes keep their addresses: docker_adopted.c, docker_ip_reservation.c ---- */
 

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <math.h>
+#include <stdckdint.h>
 #include <strings.h>
 #include <time.h>
 
@@ -247,13 +248,11 @@ static bool value_parse_duration_part(const char **p, int64_t *sum)
 	len = strcspn(unit, ".0123456789");
 	u = find_duration_unit(unit, len);
 	for (size_t i = 0; i < whole; i++)
-		if (__builtin_mul_overflow(n, 10, &n) ||
-		    __builtin_add_overflow(n, (*p)[i] - '0', &n))
+		if (ckd_mul(&n, n, 10) || ckd_add(&n, n, (*p)[i] - '0'))
 			return false;
-	if (whole + fraction == 0 || !u || __builtin_mul_overflow(n, u->ns, &part) ||
-	    __builtin_add_overflow(part, (int64_t)(rest * ((double)u->ns / scale)),
-				   &part) ||
-	    __builtin_add_overflow(*sum, part, sum))
+	if (whole + fraction == 0 || !u || ckd_mul(&part, n, u->ns) ||
+	    ckd_add(&part, part, (int64_t)(rest * ((double)u->ns / scale))) ||
+	    ckd_add(sum, *sum, part))
 		return false;
 	*p = unit + len;
 	return true;

@@ -311,7 +311,7 @@ static const char *next_step(const struct engine_where *w, CURLcode code, int ca
 		       : "is it running? (or set DOCKER_HOST)";
 }
 
-static int unreachable(const struct http_broken *b, struct err *e)
+static int http_unreachable(const struct http_broken *b, struct err *e)
 {
 	char text[128];
 	const char *why = *b->detail ? b->detail : curl_easy_strerror(b->code);
@@ -377,7 +377,7 @@ int http_failure(const struct http_broken *b, struct err *e)
 	if (b->code == CURLE_COULDNT_CONNECT || b->code == CURLE_COULDNT_RESOLVE_HOST ||
 	    b->code == CURLE_SSL_CONNECT_ERROR ||
 	    b->code == CURLE_PEER_FAILED_VERIFICATION)
-		return unreachable(b, e);
+		return http_unreachable(b, e);
 	return err_set(e, CODE_ENGINE_GONE,
 		       "the connection to the Docker daemon at %s was lost during %s: %s",
 		       b->where->url, b->what,

@@ -10,7 +10,7 @@ static const char *const status_names[] = {
 	[CONTAINER_RESTARTING] = "restarting", [CONTAINER_REMOVING] = "removing",
 	[CONTAINER_EXITED] = "exited",         [CONTAINER_DEAD] = "dead",
 };
-_Static_assert(ARRAY_LEN(status_names) == CONTAINER_DEAD + 1, "one name each");
+static_assert(ARRAY_LEN(status_names) == CONTAINER_DEAD + 1, "one name each");
 
 const char *container_status_name(enum container_status s)
 {

@@ -19,7 +19,7 @@ struct tar_head {
 	char version[2];
 	char rest[247];
 };
-_Static_assert(sizeof(struct tar_head) == TAR_BLOCK, "one block");
+static_assert(sizeof(struct tar_head) == TAR_BLOCK, "one block");
 
 static const char zeros[TAR_BLOCK];
 

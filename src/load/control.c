@@ -40,7 +40,7 @@ int64_t marks_get(const struct marks *m, int32_t partition)
 
 struct live_counters *live_counters_new(void)
 {
-	struct live_counters *t = aligned_alloc(_Alignof(struct live_counters),
+	struct live_counters *t = aligned_alloc(alignof(struct live_counters),
 						sizeof(*t));
 
 	if (!t)

@@ -7,7 +7,7 @@
 
 static struct message_pool process_pool;
 static pthread_mutex_t process_pool_lock = PTHREAD_MUTEX_INITIALIZER;
-static _Thread_local struct message_pool *current_pool;
+static thread_local struct message_pool *current_pool;
 
 void message_pool_begin(struct message_pool *p)
 {

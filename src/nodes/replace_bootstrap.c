@@ -36,7 +36,7 @@ static const char forwarding[] =
 	"    sleep 0.3\n"
 	"  done\n"
 	"done\n";
-_Static_assert(REPLICATION_PORT == 19092, "as in the scripts");
+static_assert(REPLICATION_PORT == 19092, "as in the scripts");
 
 /* Kafka's own tool would take a second or more for each topic. */
 static const char creating[] =

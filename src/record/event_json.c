@@ -276,7 +276,7 @@ static const struct json_layout kinds[] = {
 	[EVENT_HOST] = {sizeof(struct event), host_rows},
 	[EVENT_CLOCK] = {sizeof(struct event), clock_rows},
 };
-_Static_assert(ARRAY_LEN(kinds) == EVENT_COUNT, "one table for each kind");
+static_assert(ARRAY_LEN(kinds) == EVENT_COUNT, "one table for each kind");
 
 const struct json_layout *event_layout(enum event_kind k)
 {

@@ -36,7 +36,7 @@ static const char *const commit_words[] = {[COMMIT_UNSEEN] = "unseen",
 					   [COMMIT_ASYNC] = "async",
 					   NULL};
 static const char *const role_words[] = {"broker", "controller", NULL}; /* bit 0, bit 1 */
-_Static_assert(ROLE_BROKER == 1 && ROLE_CONTROLLER == 2, "in the order of role_words");
+static_assert(ROLE_BROKER == 1 && ROLE_CONTROLLER == 2, "in the order of role_words");
 
 #define TOPIC(kind, member) MEMBER(kind, struct topic_plan, member)
 static const struct json_member topic_plan_rows[] = {

@@ -6,9 +6,9 @@
 
 #include <inttypes.h>
 
-_Static_assert(sizeof(int) == sizeof(int32_t), "MEMBER_INT32 is for both");
-_Static_assert(sizeof(enum json_member_type) == sizeof(unsigned),
-	       "MEMBER_ENUM reads any enum as unsigned");
+static_assert(sizeof(int) == sizeof(int32_t), "MEMBER_INT32 is for both");
+static_assert(sizeof(enum json_member_type) == sizeof(unsigned),
+	      "MEMBER_ENUM reads any enum as unsigned");
 
 /* Reads a member with memcpy(), so that the same code serves enums, int and int32_t. */
 #define TAKE(type, from) (*(type *)memcpy(&(type){0}, (from), sizeof(type)))

@@ -4,7 +4,6 @@
  */
 #include "record/json_line.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 enum { JSON_LINE_DEPTH = 8, JSON_LINE_DIGITS = 18 };

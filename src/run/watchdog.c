@@ -121,7 +121,7 @@ static void watchdog_call_handler(struct watched_run *w, watchdog_fn *fn)
 	free(path);
 }
 
-static NORETURN void watchdog_main(int fd, int other_end, watchdog_fn *fn)
+[[noreturn]] static void watchdog_main(int fd, int other_end, watchdog_fn *fn)
 {
 	struct strbuf messages = STRBUF_INIT;
 	struct watched_run w = {0};

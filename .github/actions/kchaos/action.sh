@@ -79,9 +79,14 @@ step_download() {
 }
 
 step_build() {
-	local packages=("$sources/compose/host/packages.sh" build)
+	local packages=("$sources/compose/host/packages.sh" build) compiler=$sources/compose/host/compiler.sh folder
 	[ ! -x "$prefix/bin/kchaos" ] || return 0
 	"${packages[@]}" || sudo -n "${packages[@]}" || fail 3 "packages for the build are missing: install those named above, or set 'release'"
+	if ! "$compiler" 2>/dev/null; then
+		folder=$("$compiler" --install "$RUNNER_TEMP/kchaos-gcc") ||
+			fail 3 "this runner's compiler is too old, and no newer one could be installed: see the lines above, or set 'release'"
+		export PATH=$folder:$PATH CC=cc
+	fi
 	make -C "$sources" -j"$(nproc)" archive || fail 3 "kchaos could not be built: see the lines above, or set 'release'"
 	unpack "$sources/build/package/$archive"
 	output built true

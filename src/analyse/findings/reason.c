@@ -11,7 +11,7 @@ static const struct {
 	REASONS(REASON_ROW)
 #undef REASON_ROW
 };
-_Static_assert(ARRAY_LEN(reasons) == REASON_COUNT, "one row each");
+static_assert(ARRAY_LEN(reasons) == REASON_COUNT, "one row each");
 
 const char *reason_name_in(enum reason r, enum lang lang)
 {

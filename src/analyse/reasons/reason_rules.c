@@ -642,7 +642,7 @@ static const struct reason_rule {
 	 "none of the other reasons"},
 };
 /* clang-format on */
-_Static_assert(ARRAY_LEN(reason_rules) == REASON_COUNT, "one row each");
+static_assert(ARRAY_LEN(reason_rules) == REASON_COUNT, "one row each");
 
 static const struct reason_rule *reason_rule_of(enum reason reason)
 {

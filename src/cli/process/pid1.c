@@ -33,7 +33,7 @@ static bool pid1_reap_children(pid_t *child, int *code)
 	return pid == 0;
 }
 
-static NORETURN void pid1_wait_for_children(pid_t child, const sigset_t *taken)
+[[noreturn]] static void pid1_wait_for_children(pid_t child, const sigset_t *taken)
 {
 	int code = SIGNALLED;
 	siginfo_t info;

@@ -12,8 +12,6 @@
 #ifndef CLI_PROCESS_PID1_H
 #define CLI_PROCESS_PID1_H
 
-#include <stdbool.h>
-
 /* Returns in what is to be kchaos: at once, or in a child when this is a container's first process. */
 void pid1_start(void);
 

@@ -174,9 +174,10 @@ static void series_discard_output(int fd)
 	}
 }
 
-static NORETURN void series_run_in_child(const struct series_runner *r,
-					 struct series_slot *slot, const struct cli *cli,
-					 struct series_turn turn, int to)
+[[noreturn]] static void series_run_in_child(const struct series_runner *r,
+					     struct series_slot *slot,
+					     const struct cli *cli,
+					     struct series_turn turn, int to)
 {
 	struct cli run = series_single_cli(cli, turn.sets);
 	const char *seed = COUNT_TEXT(turn.seed ? *turn.seed & INT64_MAX : 0);
@@ -244,9 +245,9 @@ static const char *series_why_alone(const struct cli *cli, const struct opened *
 		       : NULL;
 }
 
-static NORETURN void series_preview_in_child(const struct cli *cli,
-					     const struct text_list *sets,
-					     enum preview_mode mode, int to)
+[[noreturn]] static void series_preview_in_child(const struct cli *cli,
+						 const struct text_list *sets,
+						 enum preview_mode mode, int to)
 {
 	struct cli run = series_single_cli(cli, sets);
 	struct series_answer a = {0};

@@ -300,14 +300,14 @@ const char *client_error_name(int code)
 	return rd_kafka_err2name((rd_kafka_resp_err_t)code);
 }
 
-_Static_assert(CLIENT_ERR_QUEUE_FULL == (int)RD_KAFKA_RESP_ERR__QUEUE_FULL, "same code");
-_Static_assert(CLIENT_ERR_ALL_BROKERS_DOWN == (int)RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN,
-	       "same code");
-_Static_assert(CLIENT_ERR_FATAL == (int)RD_KAFKA_RESP_ERR__FATAL, "same code");
-_Static_assert(CLIENT_ERR_PURGE_INFLIGHT == (int)RD_KAFKA_RESP_ERR__PURGE_INFLIGHT,
-	       "same code");
-_Static_assert(CLIENT_ERR_NO_START == (int)RD_KAFKA_RESP_ERR__AUTO_OFFSET_RESET,
-	       "same code");
+static_assert(CLIENT_ERR_QUEUE_FULL == (int)RD_KAFKA_RESP_ERR__QUEUE_FULL, "same code");
+static_assert(CLIENT_ERR_ALL_BROKERS_DOWN == (int)RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN,
+	      "same code");
+static_assert(CLIENT_ERR_FATAL == (int)RD_KAFKA_RESP_ERR__FATAL, "same code");
+static_assert(CLIENT_ERR_PURGE_INFLIGHT == (int)RD_KAFKA_RESP_ERR__PURGE_INFLIGHT,
+	      "same code");
+static_assert(CLIENT_ERR_NO_START == (int)RD_KAFKA_RESP_ERR__AUTO_OFFSET_RESET,
+	      "same code");
 
 /* ---- the end of a client ---- */
 

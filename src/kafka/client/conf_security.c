@@ -54,7 +54,7 @@ static int verify_partial_chain(UNUSED rd_kafka_t *rk, UNUSED const char *broker
 				const char *der, size_t len, char *why, size_t cap,
 				void *handle)
 {
-	static _Thread_local int put_off; /* a chain is checked in one go */
+	static thread_local int put_off; /* a chain is checked in one go */
 
 	if (is_missing_root(*x509_error)) {
 		put_off = *x509_error;

@@ -489,8 +489,8 @@ int kconsumer_ask_partitions(struct kconsumer *c, int timeout_ms, int *out, stru
 		   : 0;
 }
 
-_Static_assert(KTIME_END == RD_KAFKA_OFFSET_END, "same value");
-_Static_assert(KTIME_BEGIN == RD_KAFKA_OFFSET_BEGINNING, "same value");
+static_assert(KTIME_END == RD_KAFKA_OFFSET_END, "same value");
+static_assert(KTIME_BEGIN == RD_KAFKA_OFFSET_BEGINNING, "same value");
 
 void kconsumer_ask_offsets(struct kconsumer *c, int n, int64_t wall_ms, int timeout_ms,
 			   int64_t *out)

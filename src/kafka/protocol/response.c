@@ -121,7 +121,7 @@ static void response_read_field(const struct response_field *f, struct wire_read
 	union {
 		int64_t number;
 		struct wire_uuid uuid;
-	} unused = {0};
+	} unused = {};
 	void *member = !to || f->at == FIELD_SKIPPED ? NULL : to + f->at;
 	void *at = member ? member : &unused;
 

@@ -35,7 +35,7 @@ struct perf_producer {
 	int phase;           /* of the current interval */
 };
 
-_Static_assert(sizeof(uintptr_t) >= 8, "a tag is a sequence number and a time");
+static_assert(sizeof(uintptr_t) >= 8, "a tag is a sequence number and a time");
 
 /* A tag has the sequence number in its low 32 bits, and the time of sending in us, cut to 32
  * bits, in its high ones. This is sufficient, because responses arrive within an hour

@@ -235,7 +235,7 @@ static const struct value_kind_row kinds[] = {
 	{"size", VALUE_SIZE, "that many bytes, the stamp included"},
 	{"file", VALUE_FILE, "a template with ${seq}, ${now}, ${key}, ${random} ..."},
 };
-_Static_assert(ARRAY_LEN(kinds) == ARRAY_LEN(payloads), "one payload each");
+static_assert(ARRAY_LEN(kinds) == ARRAY_LEN(payloads), "one payload each");
 
 const struct value_kind_row *value_kinds(size_t *out_len)
 {

@@ -10,7 +10,7 @@ const char *error_class_name(enum error_class c)
 #undef ERROR_CLASS_NAME
 	};
 
-	_Static_assert(ARRAY_LEN(names) == ERROR_CLASS_COUNT, "one name each");
+	static_assert(ARRAY_LEN(names) == ERROR_CLASS_COUNT, "one name each");
 	return names[c];
 }
 

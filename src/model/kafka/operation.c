@@ -8,7 +8,7 @@ static const struct {
 	OPERATIONS(OPERATION_ROW)
 #undef OPERATION_ROW
 };
-_Static_assert(ARRAY_LEN(operations) == OPERATION_COUNT, "one row each");
+static_assert(ARRAY_LEN(operations) == OPERATION_COUNT, "one row each");
 
 const char *operation_name(enum operation p)
 {

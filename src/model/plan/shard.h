@@ -8,7 +8,6 @@
 
 #include "base/lists.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 enum { SHARDS_MAX = 100 };

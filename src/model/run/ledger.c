@@ -196,7 +196,7 @@ bool stamp_read(const void *value, size_t len, struct stamp *out)
 /* The tool accepts numbers of 31 bits: 7 bits for the producer (a plan has at most 100), 6 for the
  * start, and the rest for the run id. */
 enum { TOOL_PRODUCER_BITS = 7, TOOL_START_BITS = 6, TOOL_RUN_MASK = (1 << 18) - 1 };
-_Static_assert(TOOL_STARTS_MAX <= 1 << TOOL_START_BITS, "each start has a number");
+static_assert(TOOL_STARTS_MAX <= 1 << TOOL_START_BITS, "each start has a number");
 
 uint32_t stamp_tool_prefix(uint32_t run, uint16_t producer, int tool_start)
 {

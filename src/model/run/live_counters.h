@@ -14,8 +14,8 @@
 #include <stdatomic.h>
 
 struct live_counters {
-	_Alignas(64) atomic_int_fast64_t sent; /* has its own cache line */
-	atomic_int_fast64_t acked;             /* consumers: received */
+	alignas(64) atomic_int_fast64_t sent; /* has its own cache line */
+	atomic_int_fast64_t acked;            /* consumers: received */
 	atomic_int_fast64_t rejected;
 	atomic_int_fast64_t unknown;
 	/* time of the last acknowledgement or received record */

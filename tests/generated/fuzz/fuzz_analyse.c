@@ -219,7 +219,7 @@ static void fill(struct event *ev, struct bytes *in)
 		ev->epoch = small(in, 8);
 		break;
 	case EVENT_PARTITION: partition(ev, in); return;
-	case EVENT_TOPIC: ev->name = word(in); __attribute__((fallthrough));
+	case EVENT_TOPIC: ev->name = word(in); [[fallthrough]];
 	case EVENT_LOG_START:
 		ev->topic = word(in);
 		ev->partition = small(in, 5);

@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-NORETURN void kit_failed(const char *what, const char *file, int line)
+[[noreturn]] void kit_failed(const char *what, const char *file, int line)
 {
 	(void)fprintf(stderr, "%s:%d: does not hold: %s\n", file, line, what);
 	abort();

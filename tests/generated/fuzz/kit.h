@@ -23,7 +23,7 @@ size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t max_size,
 
 /* A finding when it does not hold. */
 #define MUST(ok) ((ok) ? (void)0 : kit_failed(#ok, __FILE__, __LINE__))
-NORETURN void kit_failed(const char *what, const char *file, int line);
+[[noreturn]] void kit_failed(const char *what, const char *file, int line);
 
 /* A failure has a kind and a text. Returns rc. */
 int kit_said_why(int rc, const struct err *e);

@@ -1,11 +1,11 @@
 #!/bin/bash
-# kchaos compiles without a warning and links: for arm64 macOS with zig's clang, and with a current gcc from conda-forge.
+# kchaos compiles without a warning and links: for arm64 macOS with zig's clang, and with GCC from conda-forge.
 # COMPILERS chooses macos or gcc. The libraries' headers are this machine's.
-# Covers: src/base/os_portable Makefile
+# Covers: src/base/os_portable Makefile compose/host/compiler.sh
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
-readonly zig_version=0.17.1 gcc_version=16 tools=$top/build/tools
+readonly zig_version=0.17.1 tools=$top/build/tools
 readonly modules=(libcurl jansson yaml-0.1 openssl libpcap zlib libzstd)
 cd "$top" || exit 3
 [ "$(uname -m)" = x86_64 ] || skip_all "its compilers are for x86-64"
@@ -50,18 +50,15 @@ for_macos() {
 	check "the program is a Mach-O file for arm64" test "$(od -An -tx1 -N8 "$work/macos/kchaos" | tr -d ' ')" = cffaedfe0c000001
 }
 
-# Its own C library is older than this machine's libraries need, so the system's compiler links.
+# As the workflows and the action get it.
 with_gcc() {
-	local prefix=$tools/gcc-$gcc_version
-	command -v micromamba >/dev/null || { skip "a current gcc" "it is installed with micromamba, which is not here" && return; }
-	[ -d "$prefix" ] || micromamba create -q -y -p "$prefix" --override-channels -c conda-forge \
-		"gcc_impl_linux-64=$gcc_version" "sysroot_linux-64>=2.34" >/dev/null || exit 3
-	printf '#!/bin/sh\ncase " $* " in *" -c "* | *" --version "*) exec "%s" "$@" ;; esac\nexec cc "$@"\n' \
-		"$prefix/bin/x86_64-conda-linux-gnu-gcc" >"$work/gcc-new"
-	chmod +x "$work/gcc-new"
-	check "it compiles with gcc $gcc_version, and with the unsigned char of arm64 Linux" build gcc "$work/gcc-new" -funsigned-char \
+	local folder
+	command -v micromamba >/dev/null || { skip "GCC from conda-forge" "it is installed with micromamba, which is not here" && return; }
+	folder=$(compose/host/compiler.sh --install "$tools/gcc") || exit 3
+	check "it compiles with the GCC of conda-forge, and with the unsigned char of arm64 Linux" build gcc "$folder/cc" -funsigned-char \
 		LIBS="$(cat build/librdkafka/libs 2>/dev/null || pkg-config --libs rdkafka) $(pkg-config --libs "${modules[@]}") -lm" all
 	check "that program validates a scenario" "$work/gcc/kchaos" validate -q scenarios/homework.yaml
+	check "and needs nothing from the compiler's folder" test "$(ldd "$work/gcc/kchaos" | grep -c "$tools")" = 0
 }
 
 copy_headers

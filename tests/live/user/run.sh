@@ -11,6 +11,8 @@
 #	IMAGES      more images to copy as they are
 #	ARCHIVE     what is served as librdkafka's release; by default what `make` has downloaded here
 set -euo pipefail
+# That of a version manager is not on the PATH below.
+python=$(python3 -c 'import sys; print(sys.executable)')
 export PATH=/usr/local/bin:/usr/bin:/bin:/usr/local/sbin:/usr/sbin:/sbin
 umask 022
 top=$(cd "$(dirname "$0")/../../.." && pwd)
@@ -71,12 +73,13 @@ link_programs() {
 	for folder in /usr/bin /usr/local/bin ${DOCKER_BIN:+"$(realpath "$DOCKER_BIN")"}; do
 		find "$folder/" -maxdepth 1 -xtype f -exec ln -sf -t "$work/bin" {} +
 	done
+	ln -sf "$python" "$work/bin/python3"
 	rm -f "$work"/bin/{npm,npx,node,mmdebstrap,mvn,java,javac,go,sudo}
 }
 
 [ "$(id -u)" = 0 ] || fail "cannot make namespaces: not root; next step: sudo $0 $*"
 "$top/compose/host/packages.sh" build engine user
-[ "$target" = run ] || "$top/compose/host/packages.sh" test
+[ "$target" = run ] || PATH=${python%/*}:$PATH "$top/compose/host/packages.sh" test
 work=$(mktemp -d /tmp/kchaos-user-XXXX)
 trap clean_up EXIT
 trap 'exit 130' INT TERM HUP

@@ -74,12 +74,19 @@ check "so is one without a checksum" ends 3 'no line' action v1 "scenario: a, re
 sources=$store/$KCHAOS_REPOSITORY
 mkdir -p "$sources"/{src,scenarios,docs/ci,compose/host}
 install /dev/null "$sources/compose/host/packages.sh"
+install /dev/null "$sources/compose/host/compiler.sh"
 printf 'archive:\n\tmkdir -p build/package && cp %s build/package && echo >>%s\n' "$work/$archive" "$work/builds" >"$sources/Makefile"
 builds() { ends 3 K401 action main 'scenario: minority-outage' && [ "$(wc -l <"$work/builds")" = "$1" ]; }
 check "without a release, kchaos is built" builds 1
 check "once, although that job failed" builds 1
 touch "$sources/src/new.c"
 check "and again when its sources change" builds 2
+mkdir "$work/gcc"
+printf '#!/bin/sh\ntouch %s\n' "$work/gcc/used" | install /dev/stdin "$work/gcc/cc"
+printf '#!/bin/sh\n[ "$1" = --install ] && echo %s\n' "$work/gcc" >"$sources/compose/host/compiler.sh"
+printf '\t$(CC)\n' >>"$sources/Makefile"
+check "a runner with an old compiler builds it, too" builds 3
+check "with one that the action installs" test -e "$work/gcc/used"
 
 # ---- written jobs ----
 
@@ -132,7 +139,7 @@ check "but not for a fork" ends 1 clone github_job "$work/earlier.yml"
 # The first major version of each action whose action.yml has "using: node24".
 for_older_node() {
 	grep -rhoE 'uses: actions/[^ ]+' "$top"/{.github,docs/ci,docs/guides} | awk -F '[/@]' '
-		BEGIN { first["checkout"] = first["cache"] = 5; first["upload-artifact"] = 6; first["download-artifact"] = 7 }
+		BEGIN { first["checkout"] = first["cache"] = 5; first["upload-artifact"] = first["setup-python"] = 6; first["download-artifact"] = 7 }
 		!($2 in first) || substr($NF, 2) + 0 < first[$2]
 		END { if (!NR) print "no actions" }'
 }

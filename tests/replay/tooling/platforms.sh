@@ -8,7 +8,8 @@ set -uo pipefail
 # A clone with two sources, whose other scripts do nothing.
 clone=$work/clone
 mkdir -p "$clone"/{src/cli,src/report/html,src/packaging,compose/host,tests}
-cp "$top/compose/host/"{pkg-config,packages}.sh "$clone/compose/host/"
+cp "$top/compose/host/"{pkg-config,packages,compiler}.sh "$clone/compose/host/"
+cp "$top/.python-version" "$clone/"
 cp "$top/src/packaging/join.sh" "$clone/src/packaging/"
 touch "$clone"/src/{cli/{main,other}.c,report/html/{page.css,page.js,package-lock.json}}
 for script in src/report/html/uplot.sh src/packaging/{build-id,embed,librdkafka}.sh tests/run.sh; do
@@ -38,13 +39,18 @@ check "before anything is compiled" not called '^cc .* -c '
 printf 'Name: x\nDescription: x\nVersion: 9\nLibs: -L/keg -lpcap\n' >"$work/opt/libpcap/lib/pkgconfig/libpcap.pc"
 there compose/host/packages.sh build
 check "after 'brew install libpcap' nothing is missing" said 0 ''
+fake cc 'exit 1'
+make_there all
+check "a compiler that is too old stops the build, and is named" said 2 '*cc is missing or too old*GCC 16*next step*'
+check "before it gets a source" not called '^cc .* -c '
+fake cc
 make_there all
 check "and the program is linked with it" called '^cc .* -o build/release/kchaos .*-L/keg.* -lpcap'
 check "a build prints one line" said 0 'make: compiling into build/release; V=1 shows each command'
 make_there V=1 all
 check "and with V=1 each command" said 0 '*-c -o build/release/src/cli/main.o*'
 
-fake python3
+fake python3 "echo Python 3.15.0"
 fake true
 make_there MAKE=true test
 check "make test says first what it leaves out, and needs no other tool" said 0 'make: only the unit tests run on Darwin*'

@@ -36,6 +36,26 @@ check "without root, mmdebstrap needs uidmap" said 3 '*recommends uidmap'
 there $packages
 check "without a group, the groups are named" said 2 '*there are: *build*witness*'
 
+# with_java JAVAC MAVEN : their versions
+with_java() {
+	machine Linux apt-get
+	fake javac "echo javac $1"
+	fake mvn "echo Apache Maven $2; echo Java version: 99.0.1"
+	there $packages java
+}
+
+with_java 25.0.3 3.10.0
+check "the versions of Java and Maven that are needed will do" said 0 ''
+with_java 26 4.0.0
+check "so will newer ones" said 0 ''
+with_java 17.0.15 3.10.0
+check "an older Java is named, and not asked of apt" said 3 'packages: javac 25 or newer is needed, and the PATH has 17.0.15; next step*'
+with_java 25.0.3 3.9.16
+check "3.9 is older than 3.10" said 3 '*mvn 3.10 or newer is needed, and the PATH has 3.9.16;*'
+machine Linux apt-get
+there $packages java
+check "a tool that is missing has no version" said 3 '*javac 25 or newer is needed, and the PATH has none;*'
+
 machine Linux apt-get xmllint prove
 mkdir "$work/venv"
 fake python3 'exit 1'

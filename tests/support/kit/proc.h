@@ -2,7 +2,6 @@
 #ifndef TESTS_PROC_H
 #define TESTS_PROC_H
 
-#include <stdbool.h>
 #include <unistd.h>
 
 static inline bool unit_has_proc(void)

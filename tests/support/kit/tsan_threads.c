@@ -22,8 +22,8 @@
 #include <pthread.h>
 #include <threads.h>
 
-_Static_assert(sizeof(mtx_t) == sizeof(pthread_mutex_t), "the same thing");
-_Static_assert(sizeof(cnd_t) == sizeof(pthread_cond_t), "the same thing");
+static_assert(sizeof(mtx_t) == sizeof(pthread_mutex_t), "the same thing");
+static_assert(sizeof(cnd_t) == sizeof(pthread_cond_t), "the same thing");
 
 struct start {
 	thrd_start_t run;

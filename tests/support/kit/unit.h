@@ -8,7 +8,6 @@
 #include "unit_suites.h"
 
 #include <check.h>
-#include <stdbool.h>
 
 /* TEST(name) { ... } */
 #define TEST(name) UNIT_TEST(name, unit_unused, 0, 1, 0)
@@ -38,7 +37,7 @@
 					      .end = id##_end,                       \
 					      .signal = (by_signal)});               \
 	}                                                                            \
-	static void id(__attribute__((unused)) int index)
+	static void id([[maybe_unused]] int index)
 
 /* The first of these turns __LINE__ into its number. The last line takes the semicolon. */
 #define UNIT_SETTINGS_AT(at, ...) UNIT_SETTINGS(at, __VA_ARGS__)

@@ -5,7 +5,6 @@
 #include "base/strbuf.h"
 
 #include <check.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 struct unit_settings {
