@@ -38,7 +38,7 @@ class Bounds:
     low: Counter[str] = field(default_factory=Counter)
     high: Counter[str] = field(default_factory=Counter)
 
-    def add(self, other: "Bounds") -> None:
+    def add(self, other: Bounds) -> None:
         self.low.update(other.low)
         self.high.update(other.high)
 

@@ -22,7 +22,7 @@ class Stage:
     is_drained: bool
     planned: Json
     # None: the request.
-    parent: "Stage | None"
+    parent: Stage | None
     # An audit log has a row for each delivery.
     is_trail: bool
 
@@ -41,7 +41,7 @@ class Stage:
     def lacks(self, seq: int) -> bool:
         return not self.passes_on and not self.has(seq)
 
-    def branch(self) -> list["Stage"]:
+    def branch(self) -> list[Stage]:
         """From the request to this stage."""
         return [*(self.parent.branch() if self.parent else []), self]
 

@@ -1,15 +1,10 @@
 """Sets of instants, as sorted spans of nanoseconds."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
-from typing import TypeVar
 
 MS = 1_000_000
 SECOND = 1000 * MS
 FOREVER = 1 << 62
-
-State = TypeVar("State")
 
 
 class Spans:
@@ -58,13 +53,13 @@ def union(all_spans: Iterable[Spans]) -> Spans:
     return Spans(span for spans in all_spans for span in spans.spans)
 
 
-def lasting(steps: Sequence[tuple[int, State]]) -> list[tuple[Spans, State]]:
+def lasting[State](steps: Sequence[tuple[int, State]]) -> list[tuple[Spans, State]]:
     """Each state lasts until the next step."""
     ends = [at for at, _ in steps[1:]] + [FOREVER]
     return [(between(at, end), state) for (at, state), end in zip(steps, ends)]
 
 
-def where(steps: Sequence[tuple[int, State]], holds: Callable[[State], bool]) -> Spans:
+def where[State](steps: Sequence[tuple[int, State]], holds: Callable[[State], bool]) -> Spans:
     return union(spans for spans, state in lasting(steps) if holds(state))
 
 

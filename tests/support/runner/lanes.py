@@ -1,7 +1,5 @@
 """Runs parts, two at a time unless they need the machine alone, and counts their results. Nothing is repeated."""
 
-from __future__ import annotations
-
 import os
 import platform
 import re

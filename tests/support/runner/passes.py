@@ -4,8 +4,6 @@ There are two lists. That of the build tree lets a long target go on where it wa
 the same sources. That of the project is committed, and holds for a row until a file that the row covers changes.
 """
 
-from __future__ import annotations
-
 import datetime
 import functools
 import hashlib
@@ -104,7 +102,7 @@ class Passes:
         """A failure takes back an earlier pass."""
         if not self.is_usual or name_of(part) not in self.rows:
             return
-        today = datetime.datetime.now(datetime.timezone.utc).date().isoformat()
+        today = datetime.datetime.now(datetime.UTC).date().isoformat()
         own = {row: entry for row, entry in read(self.own_list).items() if row != str(part)}
         project = {row: entry for row, entry in read(PROJECT_LIST).items() if row in self.rows and row != name_of(part)}
         if has_passed:

@@ -20,7 +20,7 @@ def keep_in_mongo(order):
 
 
 def cache_in_mongo(order):
-    shop.sessions.insert_one({"order": order, "at": datetime.datetime.now(datetime.timezone.utc)})
+    shop.sessions.insert_one({"order": order, "at": datetime.datetime.now(datetime.UTC)})
     shop.latest.insert_one({"order": order})
 
 
