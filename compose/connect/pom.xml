@@ -6,6 +6,7 @@
 	<artifactId>connect-example</artifactId>
 	<version>1</version>
 	<properties>
+		<!-- The classes run on the Java of the Kafka image, and Kafka 4 asks only for 17. -->
 		<maven.compiler.release>17</maven.compiler.release>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<plugin.folder>${project.build.directory}/plugin</plugin.folder>
@@ -27,26 +28,26 @@
 		<plugins>
 			<plugin>
 				<artifactId>maven-resources-plugin</artifactId>
-				<version>3.3.1</version>
+				<version>3.5.0</version>
 			</plugin>
 			<plugin>
 				<artifactId>maven-compiler-plugin</artifactId>
-				<version>3.13.0</version>
+				<version>3.16.0</version>
 			</plugin>
 			<plugin>
 				<artifactId>maven-surefire-plugin</artifactId>
-				<version>3.2.5</version>
+				<version>3.6.1</version>
 			</plugin>
 			<plugin>
 				<artifactId>maven-jar-plugin</artifactId>
-				<version>3.4.1</version>
+				<version>3.5.1</version>
 				<configuration>
 					<outputDirectory>${plugin.folder}</outputDirectory>
 				</configuration>
 			</plugin>
 			<plugin>
 				<artifactId>maven-dependency-plugin</artifactId>
-				<version>3.8.1</version>
+				<version>3.11.0</version>
 				<executions>
 					<execution>
 						<phase>package</phase>

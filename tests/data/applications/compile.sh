@@ -12,6 +12,7 @@ if [ ! -d "$kept" ]; then
 	if [ -e "$1/go.mod" ]; then
 		CGO_ENABLED=0 go build -C "$1" -buildvcs=false -ldflags=-s -o "$kept.tmp/" ./...
 	else
+		# The classes run on the Java of the Kafka image.
 		javac -J-XX:TieredStopAtLevel=1 --release 17 -parameters -proc:none -cp "$libraries/$3/*" -d "$kept.tmp" "$1"/*.java
 	fi
 	mv "$kept.tmp" "$kept"

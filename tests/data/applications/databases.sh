@@ -53,7 +53,7 @@ make_mongo() {
 	unpack mongo mongodb
 	micromamba create -y -q -p "$to" --override-channels -c conda-forge "${@:2}"
 	[ -e "$to/bin/mongo" ] ||
-		npm install --silent --no-audit --no-fund --ignore-scripts --omit=optional --prefix "$to" mongosh@2.12.0
+		npm install --silent --no-audit --no-fund --ignore-scripts --omit=optional --prefix "$to" mongosh@2.14.4
 	rm -rf "${to:?}"/{bin/mongos,include,share,lib/*.a}
 	tar -C "$work" --owner=0 --group=0 -rf "$work/root.tar" ./opt/mongo
 	docker import -c 'ENV PATH=/usr/bin:/bin:/opt/mongo/bin:/opt/mongo/node_modules/.bin' -c 'EXPOSE 27017' \
@@ -70,7 +70,7 @@ for name; do
 	mariadb) make_mariadb "$tag" >/dev/null ;;
 	redis:1) make_redis "$tag" >/dev/null ;;
 	mongo:4) make_mongo "$tag" mongodb=4.2 >/dev/null ;;
-	mongo:8) make_mongo "$tag" mongodb=8 nodejs=22 >/dev/null ;;
+	mongo:8) make_mongo "$tag" mongodb=8 nodejs=26 >/dev/null ;;
 	*) echo "usage: databases.sh [postgres|mariadb|redis:1|mongo:4|mongo:8]..." >&2 && exit 2 ;;
 	esac
 done

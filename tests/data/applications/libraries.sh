@@ -19,7 +19,7 @@ set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 top=$(cd "$here/../../.." && pwd)
 readonly python_packages=(kafka-python==3.0.13 confluent-kafka==2.16.2) node_package=kafkajs@2.2.4
-readonly fastapi_packages=(fastapi==0.163.2 starlette==1.11.2 pydantic==2.14.4 uvicorn==0.54.0 aiokafka==0.14.0 pymysql==1.2.4)
+readonly fastapi_packages=(fastapi==0.171.0 starlette==1.11.2 pydantic==2.14.4 uvicorn==0.59.1 aiokafka==0.15.0 pymysql==1.2.4)
 readonly pytest_packages=(pytest==9.2.0 pytest-xdist==3.9.0)
 
 pip_install() { python3 -m pip install -q --disable-pip-version-check --no-warn-conflicts --only-binary :all: --target "$@"; }
@@ -30,7 +30,7 @@ pytest_libraries() { pip_install "$1" "${pytest_packages[@]}" "${python_packages
 
 old_python_libraries() { pip_install "$1" kafka-python==2.0.6; }
 
-avro_libraries() { pip_install "$1" avro==1.12.0; }
+avro_libraries() { pip_install "$1" avro==1.12.2; }
 
 msk_libraries() { pip_install "$1" aws-msk-iam-sasl-signer-python==1.0.2; }
 
@@ -53,11 +53,12 @@ fastapi_libraries() { install_for_image "$1" "${fastapi_packages[@]}"; }
 
 stores_libraries() { install_for_image "$1" "${python_packages[1]}" pg8000==1.31.8 pymysql==1.2.4; }
 
-documents_libraries() { install_for_image "$1" "${python_packages[1]}" pymongo==4.10.1 redis==8.1.0 async-timeout==5.0.1; }
+# Later versions of PyMongo refuse the MongoDB 4.2 of databases.sh.
+documents_libraries() { install_for_image "$1" "${python_packages[1]}" pymongo==4.17.0 redis==8.2.1 async-timeout==5.0.1; }
 
 # maven_copy PROJECT SCOPE FOLDER
 maven_copy() {
-	mvn -q -B -f "$1/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies \
+	mvn -q -B -f "$1/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
 		"-DincludeScope=$2" "-DoutputDirectory=$3"
 }
 

@@ -27,7 +27,7 @@ install_java() {
 	local artifact
 	for artifact in "org.apache.kafka:$1:$2" org.slf4j:slf4j-{api,simple}:1.7.36; do
 		MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1" mvn -q -B \
-			org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy "-Dartifact=$artifact" "-DoutputDirectory=$PWD"
+			org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy "-Dartifact=$artifact" "-DoutputDirectory=$PWD"
 	done
 }
 
@@ -37,7 +37,7 @@ build() {
 	! cmp -s "$1" "$2/$file" || return 0
 	case $file in
 	*.go) CGO_ENABLED=0 go build -C "$2" -mod=mod -buildvcs=false -ldflags=-s -o "${file%.go}" "$1" ;;
-	*.java) javac -J-XX:TieredStopAtLevel=1 --release 17 -proc:none -cp "$2/*" -d "$2" "$1" ;;
+	*.java) javac -J-XX:TieredStopAtLevel=1 -proc:none -cp "$2/*" -d "$2" "$1" ;;
 	esac
 	cp "$1" "$2/"
 }
