@@ -48,6 +48,7 @@ struct splitter {
 	struct text_list *out;
 	struct strbuf word;
 	bool has_word;
+	bool has_quotes;                               /* or backslashes, in this word */
 	bool in_single, in_double, in_back, in_dollar; /* '..' ".." `..` $(..) */
 	const char *rest; /* what is left out; NULL: nothing */
 };
@@ -62,7 +63,7 @@ static void end_word(struct splitter *w)
 	if (w->has_word)
 		text_list_add(w->out, strbuf_text(&w->word));
 	strbuf_clear(&w->word);
-	w->has_word = false;
+	w->has_word = w->has_quotes = false;
 }
 
 static void add_to_word(struct splitter *w, char c)
@@ -71,15 +72,29 @@ static void add_to_word(struct splitter *w, char c)
 	w->has_word = true;
 }
 
+/* c follows a backslash, which stays for the shell that may run a `..` or $(..). */
+static void command_line_add_escaped(struct splitter *w, char c)
+{
+	w->has_quotes = true;
+	if (w->in_back || w->in_dollar)
+		add_to_word(w, '\\');
+	else if (c == 'n')
+		c = '\n';
+	else if (c == 't')
+		c = '\t';
+	add_to_word(w, c);
+}
+
 /* Is c a quote that opens or closes here? */
 static bool command_line_toggle_quote(struct splitter *w, char c)
 {
 	bool *open = c == '"' ? &w->in_double : &w->in_single;
 
-	if ((c != '"' && c != '\'') || w->in_dollar ||
+	if ((c != '"' && c != '\'') || w->in_dollar || w->in_back ||
 	    (c == '"' ? w->in_single : w->in_double))
 		return false;
 	w->has_word |= *open; /* '' is a word */
+	w->has_quotes = true;
 	*open = !*open;
 	return true;
 }
@@ -106,8 +121,10 @@ static bool command_line_track_subshell(struct splitter *w, char c)
 /* At a ; & | < or > of the shell, where Compose ends: "2>" takes its number along. */
 static void command_line_cut(struct splitter *w, const char *p)
 {
+	const char *word = strbuf_text(&w->word);
+
 	w->rest = p;
-	if (*p == '>' && isdigit((unsigned char)*strbuf_text(&w->word)))
+	if (strchr("<>", *p) && !w->has_quotes && !word[strspn(word, "0123456789")])
 		w->has_word = false;
 }
 
@@ -117,7 +134,7 @@ static bool command_line_split(struct splitter *w, const char *p)
 		if (*p == '\\' && !w->in_single) {
 			if (!*++p)
 				return false;
-			add_to_word(w, *p);
+			command_line_add_escaped(w, *p);
 		} else if (strchr(" \t\r\n", *p) && !is_quoted(w)) {
 			end_word(w);
 		} else if (strchr(";&|<>", *p) && !is_quoted(w)) {

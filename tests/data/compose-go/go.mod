@@ -12,7 +12,7 @@ require (
 require (
 	github.com/distribution/reference v0.7.0 // indirect
 	github.com/go-viper/mapstructure/v2 v2.6.0 // indirect
-	github.com/mattn/go-shellwords v1.0.19 // indirect
+	github.com/mattn/go-shellwords v1.0.17 // indirect
 	github.com/opencontainers/go-digest v1.0.0 // indirect
 	github.com/santhosh-tekuri/jsonschema/v6 v6.0.3 // indirect
 	github.com/xhit/go-str2duration/v2 v2.2.0 // indirect
