@@ -10,6 +10,7 @@ set -uo pipefail
 # shellcheck source=tests/live/application/frameworks_lib.sh
 . "$top/tests/live/application/frameworks_lib.sh"
 "$top/compose/image/helper.sh" || exit 3
+python=$("$top/compose/host/packages.sh" --python) || exit 3
 image=$("$top/compose/image/get.sh" --print) || exit 3
 readonly waits_s=95
 readonly first_record='min(c["first_success_ns"] for c in r["capture"]["clients"]
@@ -18,7 +19,7 @@ readonly first_record='min(c["first_success_ns"] for c in r["capture"]["clients"
 # measure NAME EXIT-CODE COMMAND...
 measure() {
 	local seconds start
-	start=$("$here/plain_start.py" "$image") || exit 3
+	start=$("$python" "$here/plain_start.py" "$image") || exit 3
 	record "$1" "${@:3}"
 	is "$rc" "$2" "$1" && seconds=$(seconds_since "$1" "$first_record") || return 1
 	echo "check of $1: $seconds s from the first record to the exit"

@@ -6,6 +6,7 @@ set -uo pipefail
 . "$(dirname "$0")/../live/lib.sh"
 # shellcheck source=tests/bench/ratios.sh
 . "$here/ratios.sh"
+python=$("$top/compose/host/packages.sh" --python) || exit 3
 image=$("$top/compose/image/get.sh" --print) || exit 3
 readonly no_archive='KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:off'
 TIMEFORMAT=%R
@@ -17,9 +18,9 @@ up_seconds() {
 }
 
 for _ in $(seq "${PAIRS:-3}"); do
-	"$here/plain_start.py" "$image" >>"$work/docker" || exit 3
+	"$python" "$here/plain_start.py" "$image" >>"$work/docker" || exit 3
 	up_seconds 3 >>"$work/kchaos" || exit 3
-	"$here/plain_start.py" "$image" "$no_archive" >>"$work/no-archive" || exit 3
+	"$python" "$here/plain_start.py" "$image" "$no_archive" >>"$work/no-archive" || exit 3
 done
 judge "start of 3 nodes, in s" "Docker alone" 1.4 <(paste "$work/kchaos" "$work/docker")
 judge "the same" "Docker alone without the class archive" 1.1 <(paste "$work/kchaos" "$work/no-archive")

@@ -41,8 +41,8 @@ static const struct fixture_row fixture_rows[] = {
 	 {{"pom.xml", "mvn test -Dtest=FailoverTest"},
 	  {"build.gradle", "gradle test --tests kchaos.FailoverTest"},
 	  {"build.gradle.kts", "gradle test --tests kchaos.FailoverTest"}},
-	 "Java 25 or newer, and these test dependencies:\n"
-	 "  org.junit.jupiter:junit-jupiter, 6 or newer\n"
+	 "Java 25, JUnit 6, and these test dependencies:\n"
+	 "  org.junit.jupiter:junit-jupiter\n"
 	 "  tools.jackson.core:jackson-databind\n"
 	 "  org.apache.kafka:kafka-clients\n"},
 	{"kubernetes", "delete-pod.sh", "cluster.yaml", {{NULL, CLUSTER_NEXT}}, NULL},

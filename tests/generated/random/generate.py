@@ -201,7 +201,7 @@ def choose_workloads(dice: Random, of_topic: Mapping) -> Mapping:
         session["max.poll.interval.ms"] = dice.choice([4000, 300000])
         members = min(dice.randint(1, 2), of_topic["partitions"])
         group = {"group": "readers", "members": members, "config": session}
-        ways: list[dict[str, Any]] = [group, group, {}, {"isolation": "read_uncommitted"}]
+        ways: list[Mapping] = [group, group, {}, {"isolation": "read_uncommitted"}]
         workloads["reader"] = {"consume": TOPIC, "late_after": "1500ms"} | dice.choice(ways)
         if chance(dice, 0.2):
             workloads["reader"]["each_record"] = dice.choice(["2ms", "10ms", "30ms"])

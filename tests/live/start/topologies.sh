@@ -26,7 +26,8 @@ check "a controller that publishes no port comes up" is "$rc" 0 up
 check "--verbose says that it is published" grep -q "service 'controller1' .listener CONTROLLER. is published on 127.0.0.1" "$work/up.err"
 check "it is seen to be active, in a static quorum" status_has 'static quorum, active controller node 11'
 "$KCHAOS" status --json "$project" >"$work/status.json"
-PYTHONPATH=$top/tests/replay/lib python3 -W ignore "$top/tests/replay/commands/schema.py" --answer "$KCHAOS" status "$work/status.json" || failed=1
+PYTHONPATH=$top/tests/replay/lib "$("$top/compose/host/packages.sh" --python)" -W ignore "$top/tests/replay/commands/schema.py" \
+	--answer "$KCHAOS" status "$work/status.json" || failed=1
 check "and so for machines" test \
 	"$(python3 -c 'import json, sys; s = json.load(open(sys.argv[1])); print(s["controller"], [n["controller_answers"] for n in s["nodes"]])' "$work/status.json")" = "11 [None, None, None, True]"
 check "it is no broker" status_has '^11 +controller1 +controller +running +- +active'

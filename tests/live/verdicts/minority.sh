@@ -25,7 +25,8 @@ check "the records of more than 20 s were produced, found again and settled" \
 check "the stop is proven and its node left the ISR" \
 	test "$(field minority 'r["actions"][0]["effective_ns"] > r["actions"][0]["requested_ns"] and min(s["min_isr"] for s in r["topics"][0]["isr"]) == 2')" = True
 
-live env PYTHONPATH="$top/tests/replay/lib" python3 -W ignore "$top/tests/replay/commands/schema.py" --stream "$KCHAOS" "$work/minority.out" "$work/minority" || failed=1
+live env PYTHONPATH="$top/tests/replay/lib" "$("$top/compose/host/packages.sh" --python)" -W ignore "$top/tests/replay/commands/schema.py" \
+	--stream "$KCHAOS" "$work/minority.out" "$work/minority" || failed=1
 
 cp "$work/minority/results.json" "$work/first.json"
 mv "$work/minority" "$work/moved"

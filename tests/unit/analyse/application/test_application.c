@@ -313,8 +313,10 @@ TEST(a_start_by_somebody_else_ends_the_downtime_of_a_service)
 
 TEST(a_service_stays_down_when_only_another_one_is_started)
 {
-	int32_t both[] = {run.header.topology.aux_services[1].id, api_id};
+	static int32_t both[2];
 
+	both[0] = run.header.topology.aux_services[1].id;
+	both[1] = api_id;
 	add_action(kill_kind, both, 45);
 	f.actions[1].nodes.len = 2;
 	add_action(start_kind, both, 50);
@@ -527,7 +529,7 @@ TEST(an_ignored_service_is_named_and_not_judged)
 
 LOOP_TEST(only_a_reader_dies_of_a_poison_record, 2)
 {
-	char poison[] = "poison";
+	static char poison[] = "poison";
 
 	add_action(poison, &kafka1, 138);
 	f.actions[1].is_fault = true;
