@@ -145,7 +145,7 @@ static bool plan_writes_topic(const struct plan *plan, const char *name)
 bool subject_next_written(const struct findings *f, struct subject *s)
 {
 	while (subject_next_watched(f, s))
-		if (topic_growth(s->watch) &&
+		if (s->watch && topic_growth(s->watch) &&
 		    !plan_writes_topic(&f->run->header.plan, s->watch->name))
 			return true;
 	return false;
