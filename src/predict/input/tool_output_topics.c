@@ -291,7 +291,7 @@ static int tool_add_topic(struct tool_reader *r, const struct topic_values *v)
 /* "N/A" and "none" are no nodes. */
 static int tool_ids(struct tool_reader *r, struct topic_value v, struct ids *out)
 {
-	if (!v.len || *v.at == 'N' || *v.at == 'n')
+	if (!v.at || !v.len || *v.at == 'N' || *v.at == 'n')
 		return 0;
 	for (const char *at = v.at, *end = v.at + v.len; at <= end; at++) {
 		struct topic_value one = {at, 0};

@@ -139,6 +139,7 @@ static size_t model_add_observer_replicas(struct cluster_model *m,
 		if (!ids_has(&from->isr, o->nodes.id[i]) &&
 		    ids_has(&from->replicas, o->nodes.id[i])) {
 			ids_add(&outside, o->nodes.id[i]);
+			/* NOLINTNEXTLINE(clang-analyzer-core.NullDereference): each replica is a node */
 			m->nodes[model_index(m, o->nodes.id[i])].observes = true;
 		}
 	/* Below the minimum they would have been promoted already, if they could. */
@@ -168,6 +169,7 @@ static void model_add_partition(struct cluster_model *m, struct model_partition 
 	for (uint32_t i = 0; i < p.isr_len; i++) {
 		struct model_node *n = &m->nodes[m->members[p.members_from + i]];
 
+		/* NOLINTNEXTLINE(clang-analyzer-core.NullDereference): each member is a node */
 		n->in_isr++;
 		n->is_in_live_isr |= p.leader != NO_MODEL_NODE;
 	}
