@@ -39,6 +39,8 @@ install() {
 	has $conda || fail "cannot install GCC $gcc: there is neither micromamba nor conda; next step: install GCC $gcc as cc"
 	[ -d "$prefix" ] || $conda create -q -y -p "$prefix" --override-channels -c conda-forge "gcc_impl_$(conda_platform)=$gcc" >&2 </dev/null ||
 		fail "cannot install GCC $gcc from conda-forge, see above; next step: check the network, or install GCC $gcc as cc"
+	# They would make each program look for its libraries in this folder.
+	rm -f "$prefix"/lib/gcc/*/*/specs
 	mkdir -p "$1/bin"
 	printf '#!/bin/sh\nexec "%s" --sysroot=/ "$@"\n' "$prefix/bin/$(uname -m)-conda-linux-gnu-gcc" >"$1/bin/cc"
 	chmod +x "$1/bin/cc"
