@@ -2,7 +2,7 @@
 # libraries.sh [FOLDER [SET...]] : installs libraries of the tests' applications, by default the first three sets into
 # build/libraries, and prints that folder. What is there already stays.
 #
-#	PYTHONPATH=FOLDER/python                kafka-python and confluent-kafka
+#	PYTHONPATH=FOLDER/python                kafka-python and confluent-kafka, for the Python of this machine and of image.sh
 #	NODE_PATH=FOLDER/node/node_modules      kafkajs
 #	CLASSPATH='FOLDER/java/*'               kafka-clients, out of the Kafka image
 #	PYTHONPATH=FOLDER/fastapi               FastAPI, uvicorn, aiokafka and PyMySQL, for the Python of image.sh
@@ -24,7 +24,13 @@ readonly pytest_packages=(pytest==9.2.0 pytest-xdist==3.9.0)
 
 pip_install() { python3 -m pip install -q --disable-pip-version-check --no-warn-conflicts --only-binary :all: --target "$@"; }
 
-python_libraries() { pip_install "$1" --no-deps "${python_packages[@]}"; }
+# The compiled module has the version of Python in its name, so one folder serves both.
+python_libraries() {
+	pip_install "$1" --no-deps "${python_packages[@]}"
+	install_for_image "$1/image" --no-deps "${python_packages[1]}"
+	cp -Rn "$1/image/." "$1"
+	rm -r "$1/image"
+}
 
 pytest_libraries() { pip_install "$1" "${pytest_packages[@]}" "${python_packages[@]}"; }
 
