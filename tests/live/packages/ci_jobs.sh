@@ -46,13 +46,16 @@ run_gitlab() {
 	check "$1: no container is left" test -z "$(at_dind docker ps -aq)"
 }
 
+# A broker that was killed may refuse a retry of what it has stored. The client then sends it again, and the ids show that.
+readonly problems='[(c["name"], [p["kind"] for p in c["problems"] if p["kind"] != "sent-again" or not r["arrivals"][0]["duplicated"]])
+	for c in r["application"]["clients"]]'
+
 # judge NAME CODE PROBLEMS
 judge() {
 	local began=$SECONDS
 	"run_$job" "$1"
 	check "$1: the $job job exits with $2, after $((SECONDS - began)) s" is "$rc" "$2" "$1"
-	check "$1: it has judged the application" \
-		test "$(field "$1" '[(c["name"], [p["kind"] for p in c["problems"]]) for c in r["application"]["clients"]]')" = "[('api', [$3])]"
+	check "$1: it has judged the application" test "$(field "$1" "$problems")" = "[('api', [$3])]"
 	check "$1: the reports are kept" test -s "$work/$1/report.html" -a -s "$work/$1/junit.xml"
 }
 
