@@ -12,8 +12,9 @@ declare -rA modules=(
 
 # install_* LIBRARY VERSION : into the current folder.
 install_py() {
+	# The old releases of aiokafka have no later builds. They also run without their compiled modules.
 	PIP_ROOT_USER_ACTION=ignore python3 -m pip install -q --disable-pip-version-check --no-warn-conflicts --no-compile \
-		--only-binary :all: --target . "$1==$2"
+		--only-binary :all: --python-version 3.13 --target . "$1==$2"
 }
 
 install_cjs() { npm install --silent --no-audit --no-fund --ignore-scripts --prefix . "$1@$2"; }
