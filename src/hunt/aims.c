@@ -318,6 +318,8 @@ static void finder_add_aim(struct aim_finder *x, enum hunt_role role,
 		.kind = *kind - 1,
 		.workloads = w ? hunted_workload_bit(x->root, w->name) : 0,
 		.after = role == HUNTED_LAST_IN_SYNC ? finder_emptier_for(x, row) : -1};
+	if (role == HUNTED_TRANSACTIONS && row->timeouts == WAITS_FOR_CLIENT)
+		a->flags |= AIM_RACES_COMMIT;
 	finder_count_nodes(x, a, row, w);
 	if (w && ON_COORDINATORS & 1U << role)
 		a->separation = finder_separation(x, target, w);

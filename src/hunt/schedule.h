@@ -40,6 +40,8 @@ enum aim_flag {
 	AIM_NEEDS_QUORUM = 1 << 9,
 	/* It is known to cause damage that the scenario forbids. */
 	AIM_IS_LIKELY = 1 << 10,
+	/* Its effect depends on the moment within a transaction, which kchaos does not choose. */
+	AIM_RACES_COMMIT = 1 << 11,
 };
 
 /* An action on a role, such as the kill of a leader. */

@@ -9,6 +9,8 @@ enum { BATCH_ONE_IN = 4 };
 
 /* Episodes up to this length are each tried once before the others. */
 #define SHORT_EPISODE_NS (30 * NS_PER_S)
+/* Instead of once, for a likely fault that can miss the commit. */
+enum { RACE_TRIES = 3 };
 
 /* A fault that takes over from another one begins this long before that one ends. */
 #define HANDOVER_NS (1500 * NS_PER_MS)
@@ -34,6 +36,7 @@ struct episode_source {
 	bool is_possible[AIMS_MAX], is_impossible[AIMS_MAX];
 	/* The kinds of short faults that this shard has still to try. */
 	bool is_due[AIMS_MAX];
+	unsigned tries[AIMS_MAX];
 };
 
 static bool source_rules_out(const struct episode_source *s, size_t aim)
@@ -177,7 +180,12 @@ static void source_divide_kinds(struct episode_source *s, struct shard shard)
 	}
 }
 
-/* The likely ones first, and among them the cheap ones. The number of aims: none is due. */
+static unsigned aim_first_tries(const struct hunt_aim *a)
+{
+	return a->flags & AIM_IS_LIKELY && a->flags & AIM_RACES_COMMIT ? RACE_TRIES : 1;
+}
+
+/* The likely ones first, among them the cheap ones, and among equals the least tried. The number of aims: none is due. */
 static size_t source_choose_due(struct episode_source *s)
 {
 	int64_t least_ns = INT64_MAX;
@@ -193,7 +201,7 @@ static size_t source_choose_due(struct episode_source *s)
 		    source_rules_out(s, i))
 			continue;
 		e = episode_of_aim(s->space, i, length);
-		ns = episode_cost_ns(s->space, &e) +
+		ns = episode_cost_ns(s->space, &e) + s->tries[a->kind] * CHANCE_NS +
 		     (a->flags & AIM_IS_LIKELY ? 0 : NS_PER_HOUR) +
 		     (int64_t)rng_below(&s->rng, CHANCE_NS);
 		if (ns < least_ns) {
@@ -282,7 +290,9 @@ static struct hunt_episode source_next(struct episode_source *s)
 
 	s->made++;
 	if (due < s->space->len) {
-		s->is_due[s->space->aims[due].kind] = false;
+		const struct hunt_aim *a = &s->space->aims[due];
+
+		s->is_due[a->kind] = ++s->tries[a->kind] < aim_first_tries(a);
 		return source_spend(s, &s->alone, due, aim_short_length(s->space, due));
 	}
 	e = source_open_episode(s, overlaps ? &s->overlapped : &s->alone);

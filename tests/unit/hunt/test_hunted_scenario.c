@@ -162,6 +162,38 @@ TEST(the_textbook_duplicate_is_found_within_three_minutes)
 	}
 }
 
+static size_t held_commits;
+
+/* The first two cuts miss the moment. */
+static void late_commit_run(UNUSED void *arg, const struct hunt_schedule *s,
+			    UNUSED size_t n, UNUSED const char *purpose,
+			    struct hunt_outcome *out)
+{
+	size_t cut = aim_named("coordinator of writer", "cut off from clients");
+
+	now_ns += FRAME_NS + schedule_cost_ns(&space, s);
+	for (const struct hunt_episode *e = s->episodes; e < s->episodes + s->len; e++)
+		held_commits += e->len == 1 && e->faults->aim == cut;
+	*out = (struct hunt_outcome){.result = held_commits >= 3 ? HUNT_FAILED
+								 : HUNT_HELD};
+}
+
+TEST(a_late_commit_that_is_missed_twice_is_found_within_half_of_a_hunt)
+{
+	static struct hunt_search search;
+
+	open_hunted("hunt-search", NULL);
+	for (uint64_t seed = 0; seed < 100; seed++) {
+		now_ns = FRAME_NS;
+		held_commits = 0;
+		hunt_search(&search, &space,
+			    &(struct hunt_ops){late_commit_run, validating_now, NULL,
+					       FRAME_NS, 1},
+			    seed, (struct shard){0}, 600 * NS_PER_S);
+		ck_assert_int_eq(search.outcome.result, HUNT_FAILED);
+	}
+}
+
 LOOP_TEST(lengths_lie_around_the_timeouts_and_the_isr_is_emptied_with_a_quorum, 2)
 {
 	const struct hunt_aim *a;
