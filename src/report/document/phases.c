@@ -3,6 +3,7 @@
 #include "report/sections/cluster_tables.h"
 #include "report/sections/workload_story.h"
 
+#include "analyse/workloads/availability.h"
 #include "base/mem.h"
 
 /* ---- tables of the cluster, in the form of Kafka's own tools ---- */
@@ -113,11 +114,13 @@ static void write_without_outage(struct writer *w, size_t phase)
 	const struct answer_query q = {
 		.first = phase, .last = phase, .phase = &phase, .n_phases = 1};
 	const struct span s = {w->f->phases[phase].begin_ns, w->f->phases[phase].end_ns};
-	bool any = false;
+	bool any = false, is_out = false;
 
-	for (size_t i = 0; i < w->plan->n_workloads; i++)
+	for (size_t i = 0; i < w->plan->n_workloads; i++) {
 		if (workload_lacks_outcomes(&w->f->workloads[i], s))
 			return;
+		is_out |= availability_is_out(availability_within(w->f, i, s).state);
+	}
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
 		const struct scheduled_load *d = &w->f->workloads[i].phases[phase];
 
@@ -130,8 +133,10 @@ static void write_without_outage(struct writer *w, size_t phase)
 		if (d->errors[0].count)
 			write_errors(w, &q, i);
 	}
+	/* A client whose queue has filled in an earlier outage schedules nothing. */
 	if (!any)
-		w_paragraph(w, MESSAGE_PLAIN(WHY_NOTHING));
+		w_paragraph(w, is_out ? MESSAGE_PLAIN(WHY_NOTHING_NEW)
+				      : MESSAGE_PLAIN(WHY_NOTHING));
 }
 
 /* `groups`: of each workload. */

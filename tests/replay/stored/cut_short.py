@@ -116,7 +116,8 @@ def try_cut(name, at, is_killed):
 
 # Each of these went wrong once: the run, the seconds after its first phase began, and whether it is killed.
 CASES = (("crash", 21.9, True), ("crash", 1, False), ("planted-clients", 30, False), ("random-2023", 3.12, True),
-         ("shop-bugs", 61.97, False), ("live-user-data-acl", 18.49, False), ("live-user-data-retention", 12.29, False))
+         ("shop-bugs", 61.97, False), ("live-user-data-acl", 18.49, False), ("live-user-data-retention", 12.29, False),
+         ("full-below-min-isr", 19.89, False))
 
 chance = random.Random(os.environ.get("SEED", "1"))
 fit = [run.name for run in kept.runs(also=[case[0] for case in CASES])
