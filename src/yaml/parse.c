@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "yaml/flow_signs.h"
 
 struct anchor {
 	char *name; /* first member: str_nearest() walks these */
@@ -137,10 +138,20 @@ static bool is_null_text(const char *text)
 	       strcmp(text, "Null") == 0 || strcmp(text, "NULL") == 0;
 }
 
+/* The bytes of the colon, if the event at hand is a key without a value, as in `{default:}`; else 0. */
+static size_t parser_bare_colon(const struct parser *p)
+{
+	if (p->event.type != YAML_SCALAR_EVENT ||
+	    p->event.data.scalar.style != YAML_PLAIN_SCALAR_STYLE)
+		return 0;
+	return flow_signs_bare_colon((const char *)p->event.data.scalar.value,
+				     p->event.data.scalar.length);
+}
+
 static struct ynode *parser_read_scalar(struct parser *p)
 {
 	const char *text = (const char *)p->event.data.scalar.value;
-	size_t len = p->event.data.scalar.length;
+	size_t len = p->event.data.scalar.length - parser_bare_colon(p);
 	const yaml_char_t *tag = p->event.data.scalar.tag;
 	struct ynode *n = new_node(p, YNODE_SCALAR);
 
@@ -152,11 +163,11 @@ static struct ynode *parser_read_scalar(struct parser *p)
 		return refuse(p, "a text may not hold a NUL character (\\0)");
 	n->end_line = p->event.end_mark.line + 1;
 	n->end_col = p->event.end_mark.column + 1;
-	n->written = xstrndup(text, len);
+	n->written = flow_signs_restore(text, len);
 	n->text = n->written;
 	n->is_plain = p->event.data.scalar.style == YAML_PLAIN_SCALAR_STYLE &&
 		      !is_text_tag(tag);
-	n->is_null = n->is_plain && is_null_text(text);
+	n->is_null = n->is_plain && is_null_text(n->text);
 	return note_anchor(p, p->event.data.scalar.anchor, n) ? n : NULL;
 }
 
@@ -207,8 +218,11 @@ static struct ynode *read_alias(struct parser *p)
 
 static struct ynode *parser_read_key(struct parser *p)
 {
-	struct ynode *key = read_node(p);
+	struct ynode *key;
 
+	if (parser_bare_colon(p))
+		p->event.end_mark.column--;
+	key = read_node(p);
 	if (!key)
 		return NULL;
 	if (key->kind != YNODE_SCALAR) {
@@ -267,6 +281,9 @@ static bool read_entries(struct parser *p, struct ynode *map)
 		key = parser_read_key(p);
 		if (!key || !next_event(p))
 			return false;
+		if (parser_bare_colon(p))
+			return refuse(p, "this value ends with ':': put it in quotes") !=
+			       NULL;
 		value = read_node(p);
 		if (!value)
 			return false;
@@ -292,6 +309,22 @@ static struct ynode *parser_read_map(struct parser *p)
 	return n;
 }
 
+/* `[heal:]` is `[{heal: null}]`. */
+static struct ynode *parser_read_bare_pair(struct parser *p)
+{
+	struct ynode *map = new_node(p, YNODE_MAP), *key, *value;
+
+	key = open_node(p, map, NULL) ? parser_read_key(p) : NULL;
+	if (!key)
+		return NULL;
+	value = new_node(p, YNODE_SCALAR);
+	value->is_plain = value->is_null = true;
+	*GROW(map->items, map->len) = (struct yentry){.key = key, .value = value};
+	parse_finish_map(map, p->diags);
+	close_node(p, map);
+	return map;
+}
+
 static bool read_items(struct parser *p, struct ynode *list)
 {
 	while (next_event(p)) {
@@ -299,7 +332,7 @@ static bool read_items(struct parser *p, struct ynode *list)
 
 		if (p->event.type == YAML_SEQUENCE_END_EVENT)
 			return true;
-		value = read_node(p);
+		value = parser_bare_colon(p) ? parser_read_bare_pair(p) : read_node(p);
 		if (!value)
 			return false;
 		*GROW(list->items, list->len) = (struct yentry){.value = value};
@@ -415,6 +448,7 @@ int parse_document(struct yaml_doc *doc, bool has_layers, struct diags *d)
 {
 	struct parser p = {.doc = doc, .diags = d, .has_layers = has_layers};
 	const struct source *s = &doc->source;
+	struct strbuf text = STRBUF_INIT;
 
 	if (s->len > SOURCE_MAX) {
 		diags_report_at(d, CODE_TOO_LARGE, &(struct ypos){.source = s},
@@ -428,10 +462,13 @@ int parse_document(struct yaml_doc *doc, bool has_layers, struct diags *d)
 		return -1;
 	}
 	yaml_parser_set_encoding(&p.yaml, YAML_UTF8_ENCODING);
-	yaml_parser_set_input_string(&p.yaml, (const unsigned char *)s->text, s->len);
+	flow_signs_hide(s, &text);
+	yaml_parser_set_input_string(&p.yaml, (const unsigned char *)strbuf_text(&text),
+				     text.len);
 	doc->root = parser_read_stream(&p);
 	yaml_event_delete(&p.event);
 	yaml_parser_delete(&p.yaml);
+	strbuf_release(&text);
 	forget_anchors(&p);
 	return doc->root ? 0 : -1;
 }

@@ -1,5 +1,6 @@
 /* syntax.c - checks that a file is text, and explains syntax errors of libyaml. */
 #include "base/utf8.h"
+#include "yaml/flow_signs.h"
 #include "yaml/parse.h"
 
 /* It borrows the text. */
@@ -75,7 +76,7 @@ bool parse_check_text(const struct source *s, struct diags *d)
 
 	for (size_t i = 0, n; i < s->len; i += n) {
 		n = utf8_decode(s->text + i, s->len - i, &c);
-		if (c != UTF8_BAD && is_printable(c))
+		if (c != UTF8_BAD && is_printable(c) && !flow_signs_use(c))
 			continue;
 		source_report_bad_char(&unparsed, i, c, d);
 		return false;

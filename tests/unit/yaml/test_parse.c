@@ -88,6 +88,19 @@ static const struct {
 	 "{a: {k: 1}, b: {l: 2, k: 1}, c: {l: 2, k: 1}}"},
 	{"a: {\"<<\": {b: 1}}\n", "{a: {<<: {b: 1}}}"},
 	{"a: {<<: {}}\n", "{a: {}}"},
+	/* what libyaml alone refuses or misreads */
+	{"a: [serve, --listen, :8080]\n", "{a: [serve, --listen, :8080]}"},
+	{"a: [::1,:b,\r\n  :я, ?x, y:?z]\n", "{a: [::1, :b, :я, ?x, y:?z]}"},
+	{"a: {b: :80, :c: d}\n", "{a: {b: :80, :c: d}}"},
+	{"a: {default:}\n", "{a: {default: ~}}"},
+	{"a: {b:, c d :,e: 1}\n", "{a: {b: ~, c d: ~, e: 1}}"},
+	{"a: [heal:, b, c:]\n", "{a: [{heal: ~}, b, {c: ~}]}"},
+	/* and what must stay beside it */
+	{"a: {\"b\":1, 'c' :2, \"d\":}\n", "{a: {b: 1, c: 2, d: ~}}"},
+	{"a: b:, :c ?d e:]\n:f: ?g # h:}\n", "{a: b:, :c ?d e:], :f: ?g}"},
+	{"a: [\"b:, :c\", ' ?d:]']\n", "{a: [\"b:, :c\", \" ?d:]\"]}"},
+	{"a: |\n  [:b, {c:}]\n", "{a: \"[:b, {c:}]\n\"}"},
+	{"? a\n: [? b : c]\n", "{a: [{b: c}]}"},
 };
 
 LOOP_TEST(a_file_is_read_as_it_is_written, ARRAY_LEN(trees))
@@ -219,6 +232,16 @@ static const struct {
 	{"a: \"abc\nb: 1\n", "a.yaml:1:4: error: the closing quote is missing\n"
 			     "    1 | a: \"abc\n"
 			     "      |    ^\n"},
+	{"a: [:b, {c:, d:}, *e]\n", "a.yaml:1:19: error: '*e' names no anchor above\n"
+				    "    1 | a: [:b, {c:, d:}, *e]\n"
+				    "      |                   ^~\n"},
+	{"a: {bb:, bb: c:}\n",
+	 "a.yaml:1:14: error: this value ends with ':': put it in quotes\n"
+	 "    1 | a: {bb:, bb: c:}\n"
+	 "      |              ^~\n"},
+	{"a: [b, :]\n", "a.yaml:1:8: error: a key is missing before ':'\n"
+			"    1 | a: [b, :]\n"
+			"      |        ^\n"},
 	{"%YAML 3.0\n---\na: 1\n",
 	 "a.yaml:1:1: error: only YAML 1.1 and 1.2 can be read\n"
 	 "    1 | %YAML 3.0\n"
