@@ -202,6 +202,7 @@ static const struct key top_keys[] = {
 	QUIET("volumes"),
 	QUIET("configs"),
 	QUIET("secrets"),
+	QUIET("jobs"),    /* `up` starts none, and no service can depend on one */
 	QUIET("models"),  /* a service that uses one is refused */
 	QUIET("version"), /* Compose itself ignores it */
 	QUIET("include"), /* the file was read with what it includes */
@@ -280,4 +281,10 @@ void check_top_level(struct compose_reader *r, const struct ynode *root)
 {
 	yaml_foreach (e, root)
 		check_key(r, top_keys, e, "a Compose file", NULL);
+	yaml_foreach (job, ynode_get(root, "jobs"))
+		if (job->key && ynode_get(ynode_get(job->value, "triggers"), "schedule"))
+			diags_report(
+				r->diags, CODE_COMPOSE_IGNORED, job->key,
+				"the schedule of job '%s' is ignored: make it a service if the test needs it",
+				job->key->text);
 }

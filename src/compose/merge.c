@@ -104,6 +104,7 @@ static char *identity_port(const struct ynode *item)
 }
 
 static const struct merge_rule_row rules[] = {
+	{"jobs.*.*", MERGE_REPLACE, NULL}, /* they are not started */
 	{"services.*.annotations", MERGE_VARIABLES, NULL},
 	{"services.*.build", MERGE_BUILD, NULL},
 	{"services.*.build.args", MERGE_VARIABLES, NULL},

@@ -30,6 +30,16 @@ TEST(an_empty_command_clears_and_a_null_inherits)
 	ck_assert(!s->spec.clears_entrypoint && !s->spec.clears_cmd);
 }
 
+LOOP_TEST(jobs_are_accepted_and_only_a_schedule_is_missed, 2)
+{
+	(void)load_with(
+		"", _i ? "jobs: {j: {image: j, triggers: {schedule: ['0 * * * *']}}}\n"
+		       : "jobs: {j: {image: j, triggers: {manual: true}}}\n");
+	ck_assert_ptr_null(compose_service(compose, "j"));
+	ck_assert_uint_eq(diags_count_errors(&diags), 0);
+	ck_assert_uint_eq(diags_count_warnings(&diags), (size_t)_i);
+}
+
 TEST(other_services_are_called_by_their_containers)
 {
 	const struct service *s = load_with("    links: ['kafka1:broker']\n"
