@@ -129,9 +129,12 @@ passing() {
 
 # ---- refusing writes ----
 
+# A switch is a number, or a word such as OFF or NO_LOCK from MariaDB 12 on. As a number, each word is 0.
+is_on() { echo "(concat($1) not in ('0', 'OFF'))"; }
+
 # MariaDB has no super_read_only, and read_only does not hold for administrators. So new sessions are read-only, and those of
 # administrators are closed. `restore` closes the sessions that began after connection $saved.
-look() { sql "select concat('refuses=', @@read_only or @@global.$key, ' saved=', connection_id())"; }
+look() { sql "select concat('refuses=', $(is_on @@read_only) or $(is_on "@@global.$key"), ' saved=', connection_id())"; }
 
 close() {
 	[ "$key" = tx_read_only ] || return 0
@@ -140,7 +143,7 @@ close() {
 }
 
 alter() { sql "set lock_wait_timeout = 2; set global read_only = $1; set global $key = $1"; }
-is() { [ "$(sql "select @@global.$key + 0")" = "$1" ]; }
+is() { [ "$(sql "select $(is_on "@@global.$key")")" = "$1" ]; }
 
 refuse() {
 	alter 1 && close "exists (select 1 from information_schema.user_privileges
