@@ -15,6 +15,7 @@
 #include "cli/output/verdict.h"
 #include "cli/process/crash_recovery.h"
 #include "cli/process/experiments.h"
+#include "cli/process/lifeline.h"
 #include "cli/process/retry.h"
 #include "cli/process/run_checks.h"
 #include "cli/process/shared_cluster.h"
@@ -199,7 +200,7 @@ int command_run(const struct cli *cli, struct err *e)
 				   .brief = cli->count[OPTION_VERBOSE] == 0};
 	struct attempts a = {0};
 	bool again = true;
-	int rc = 0;
+	int rc;
 
 	if (run_check_options(cli, e) < 0 || retry_of_option(cli, &a.most_repeats, e) < 0)
 		return -1;
@@ -209,6 +210,7 @@ int command_run(const struct cli *cli, struct err *e)
 	    experiment_asks_role(cli))
 		return experiment_run_series(cli, e);
 	a.watchdog = start_watchdog();
+	rc = lifeline_follow(e);
 	for (; rc == 0 && again; a.repeats++) {
 		rc = cmd_run_attempt(cli, &a, e);
 		if (rc == 0 && cli->count[OPTION_REHEARSE]) {

@@ -9,6 +9,7 @@
 #include "cli/open/open.h"
 #include "cli/open/outside_check.h"
 #include "cli/open/plan_options.h"
+#include "cli/process/lifeline.h"
 #include "compose/compose.h"
 #include "expect/verdict.h"
 #include "run/reuse.h"
@@ -258,8 +259,11 @@ static const char *series_why_alone(const struct cli *cli, const struct opened *
 		series_discard_output(STDERR_FILENO);
 	run.count[OPTION_QUIET] = 1;
 	run.count[OPTION_VERBOSE] = 0;
-	rc = run.value[OPTION_ADOPT] ? open_adopted(&o, &run, &a.error)
-				     : check_scenario(&o, &run, run.args[0], &a.error);
+	rc = lifeline_follow(&a.error);
+	if (rc == 0)
+		rc = run.value[OPTION_ADOPT]
+			     ? open_adopted(&o, &run, &a.error)
+			     : check_scenario(&o, &run, run.args[0], &a.error);
 	if (rc == 0 && mode == PREVIEW_ASKS && o.compose)
 		rc = outside_confirm(cli, &o, &a.error);
 	if (rc == 0 && cli_apply_seed(cli, &o.plan.seed, &a.error) == 0)
@@ -300,7 +304,7 @@ int series_preview(const struct cli *cli, const struct text_list *sets,
 	(void)fflush(NULL);
 	if (pipe(ends) < 0)
 		return err_set_errno(e, CODE_NO_RESOURCE, "cannot make a pipe");
-	child = fork();
+	child = lifeline_fork();
 	if (child == 0)
 		series_preview_in_child(cli, sets, mode, ends[1]);
 	(void)close(ends[1]);
@@ -359,7 +363,7 @@ int series_start(struct series_runner *r, const struct cli *cli, struct series_t
 	(void)fflush(NULL);
 	if (os_pipe(ends) < 0)
 		return err_set_errno(e, CODE_NO_RESOURCE, "cannot make a pipe");
-	child = fork();
+	child = lifeline_fork();
 	if (child == 0)
 		series_run_in_child(r, slot, cli, turn, ends[1]);
 	(void)close(ends[1]);

@@ -2,7 +2,7 @@
  * series_runner.h - the runs of `sweep --run`, --vary, --repeat, --try-fixes and `hunt`.
  *
  * A run is a process of its own, forked before kchaos has any thread, so it does not differ from `kchaos run`. Ctrl-C ends
- * the current run in order. Threads: main.
+ * the current run in order, and it dies with this process (lifeline.h). Threads: main.
  */
 #ifndef CLI_PROCESS_SERIES_RUNNER_H
 #define CLI_PROCESS_SERIES_RUNNER_H
