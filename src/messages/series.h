@@ -44,6 +44,7 @@
 	X(SERIES_PASSED, "passed {0} of {1}", "успешных прогонов: {0} из {1}") \
 	X(SERIES_RUN, "{0}, {1}: {2}", "{0}, {1}: {2}") \
 	X(SERIES_UNFINISHED, "not finished, and left out: {0}", "не завершены и не учтены: {0}") \
+	X(SERIES_PARTIAL, "the series is unfinished: this report has {0} of its {1} runs", "серия не завершена: в этом отчёте прогонов {0} из {1}") \
 	X(SERIES_LEGEND, "• a run, ● several, > never ended", "• прогон, ● несколько, > не закончился") \
 	X(SERIES_COMPARED, "{0} against {1}: {2}", "{0} по сравнению с {1}: {2}") \
 	X(SERIES_ONE_RUN, "one run does not show the spread; use --repeat", "один прогон не показывает разброса; нужен --repeat") \

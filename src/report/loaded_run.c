@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "predict/check/run_compose.h"
 #include "record/reader.h"
+#include "report/folder.h"
 
 static int work_out(struct loaded_run *t, unsigned rigour, struct err *e)
 {
@@ -21,7 +22,7 @@ static int work_out(struct loaded_run *t, unsigned rigour, struct err *e)
 int loaded_run_open(struct loaded_run *t, const char *dir, unsigned rigour, struct err *e)
 {
 	*t = (struct loaded_run){0};
-	if (run_open(&t->run, dir, e) < 0)
+	if (folder_refuse_several(dir, e) < 0 || run_open(&t->run, dir, e) < 0)
 		return -1;
 	if (work_out(t, rigour, e) < 0) {
 		run_close(&t->run);

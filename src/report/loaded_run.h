@@ -39,6 +39,7 @@ void loaded_runs_close(struct loaded_run *runs, size_t n);
 const char *loaded_run_name(const struct loaded_run *t);
 
 struct run_series;
+struct series_state;
 
 /* The input of a report, and its format. */
 struct report_request {
@@ -55,6 +56,10 @@ struct report_request {
 	const char *file;
 	/* The write-up is about this series instead of each of its runs; or NULL. */
 	const struct run_series *series;
+	/* Of a series, hunt or sweep; or NULL. With it there may be no run, and `tell` then adds all that can be said. */
+	const struct series_state *state;
+	void (*tell)(const struct report_request *t, struct tree *out);
+	const void *tell_arg;
 };
 
 /* Appends the report. -1: an error, such as a missing program (kind ERR_ENVIRONMENT). Unless documented otherwise, the same runs give the same bytes. */

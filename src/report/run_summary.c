@@ -5,8 +5,10 @@
 #include "base/mem.h"
 #include "record/reader.h"
 #include "report/render/json_table.h"
+#include "report/series_state.h"
 
 #include <dirent.h>
+#include <sys/stat.h>
 
 enum { RESULTS_FORMAT_KNOWN = 1 };
 static const size_t most_results = 256U << 20;
@@ -71,18 +73,69 @@ static void read_results(struct run_summary *b)
 	free(path);
 }
 
+static int run_summary_read_run(struct run_summary *b, struct err *e)
+{
+	if (run_read_header(&b->header, b->dir, e) < 0)
+		return -1;
+	b->scenario = xstrdup(b->header.plan.name);
+	read_results(b);
+	return 0;
+}
+
+static void run_summary_read_first_run(struct run_summary *b)
+{
+	struct text_list runs = folder_list_runs(b->dir);
+	char *first = runs.len ? path_join(b->dir, runs.items[0]) : NULL;
+	struct stat st;
+
+	if (!first || run_read_header(&b->header, first, &(struct err){0}) < 0)
+		b->header = (struct run_header){
+			.wall_start_ns = stat(b->dir, &st) == 0 ? st.st_mtime * NS_PER_S
+								: 0};
+	b->n_runs = runs.len;
+	text_list_release(&runs);
+	free(first);
+}
+
+static void run_summary_set_state(struct run_summary *b, const struct series_state *s)
+{
+	if (!s->scenario) {
+		b->scenario = xstrdup_or_null(b->header.plan.name);
+		b->unjudged = xstrdup("not analysed yet");
+		return;
+	}
+	b->scenario = xstrdup(s->scenario);
+	b->verdict = xstrdup(verdict_name(s->verdict));
+	b->sentence = xstrdup(s->sentence);
+	b->is_unfinished = !s->is_finished;
+	b->n_runs = s->n_runs ? s->n_runs : b->n_runs;
+}
+
+static int run_summary_read_several(struct run_summary *b, struct err *e)
+{
+	struct series_state state;
+	int rc = series_state_load(&state, b->dir, e);
+
+	if (rc == 0)
+		run_summary_read_first_run(b);
+	if (rc == 0 && folder_has_result(b->kind))
+		run_summary_set_state(b, &state);
+	series_state_release(&state);
+	return rc;
+}
+
 void run_summary_read(struct run_summary *b, const char *dir)
 {
 	struct err e = {0};
 
 	*b = (struct run_summary){.dir = path_trimmed(dir),
+				  .kind = folder_kind_of(dir),
 				  .expectations = -1,
 				  .not_held = -1,
 				  .length_ns = -1};
-	if (run_read_header(&b->header, b->dir, &e) == 0) {
-		read_results(b);
+	if ((folder_holds_runs(b->kind) ? run_summary_read_several(b, &e)
+					: run_summary_read_run(b, &e)) == 0)
 		return;
-	}
 	b->why = xstrdup(e.msg);
 	b->code = e.code;
 	b->header.wall_start_ns = NEVER;
@@ -93,6 +146,7 @@ void run_summary_release(struct run_summary *b)
 	if (!b->why)
 		run_header_release(&b->header);
 	free(b->dir);
+	free(b->scenario);
 	free(b->why);
 	free(b->unjudged);
 	free(b->verdict);
@@ -124,11 +178,12 @@ static int newest_first(const void *a, const void *b)
 
 int run_summaries_read(struct run_summaries *all, const char *dir, struct err *e)
 {
+	enum folder_kind kind = folder_kind_of(dir);
 	struct dirent **entries;
 	int n;
 
 	*all = (struct run_summaries){0};
-	if (run_dir_exists(dir))
+	if (kind == FOLDER_RUN)
 		return err_set(
 			e, CODE_NOT_A_RUN,
 			"'%s' is itself the directory of a run: try 'kchaos show %s'",
@@ -141,7 +196,10 @@ int run_summaries_read(struct run_summaries *all, const char *dir, struct err *e
 	for (int i = 0; i < n; i++) {
 		char *path = path_join(dir, entries[i]->d_name);
 
-		if (entries[i]->d_name[0] != '.' && path_is_dir(path))
+		/* A series also has a folder for its chart. */
+		if (entries[i]->d_name[0] != '.' &&
+		    (folder_has_result(kind) ? folder_kind_of(path) != FOLDER_OTHER
+					     : path_is_dir(path)))
 			run_summary_read(GROW(all->run, all->len), path);
 		free(path);
 		free(entries[i]);
@@ -167,16 +225,24 @@ static json_t *summary_seed_json(UNUSED const void *context, const void *summary
 {
 	const struct run_summary *b = summary;
 
-	return b->why ? json_null() : value_count(b->header.plan.seed);
+	return b->why || !b->header.plan.name ? json_null()
+					      : value_count(b->header.plan.seed);
+}
+
+static json_t *summary_kind_json(UNUSED const void *context, const void *summary)
+{
+	return value_text(folder_kind_names[((const struct run_summary *)summary)->kind]);
 }
 
 static const struct json_row run_summary_rows[] = {
 	{"dir", VALUE_AT(struct run_summary, dir), NULL},
+	{"kind", VALUE_MADE("s", summary_kind_json),
+	 "run, series, hunt or sweep; runs: another folder with runs; other: none of these"},
 	{"why", VALUE_OR_NULL(struct run_summary, why),
 	 "why the run cannot be read; its results are then null"},
 	{"code", VALUE_CODE(struct run_summary, code),
 	 "code of this message, for kchaos explain"},
-	{"scenario", VALUE_OR_NULL(struct run_summary, header.plan.name), NULL},
+	{"scenario", VALUE_OR_NULL(struct run_summary, scenario), NULL},
 	{"wall_start_ns", VALUE_INSTANT(struct run_summary, header.wall_start_ns),
 	 "start of the run, ns since 1970"},
 	{"seed", VALUE_MADE("i?", summary_seed_json), NULL},

@@ -10,11 +10,17 @@
 #include "base/err.h"
 #include "base/strbuf.h"
 #include "model/run/header.h"
+#include "report/folder.h"
 
 struct json_table;
 
 struct run_summary {
 	char *dir;
+	/* Of a folder that holds runs, `header` is that of the first one; without any it has only a time. */
+	enum folder_kind kind;
+	size_t n_runs; /* that it plans, or else has */
+	bool is_unfinished;
+	char *scenario; /* NULL: unknown */
 	enum code code; /* of `why` */
 	char *why;      /* it cannot be read; then only `dir` is there */
 	struct run_header header;
@@ -48,7 +54,7 @@ void run_summaries_text(const struct run_summaries *all, bool colour, struct str
 void run_summaries_json(const struct run_summaries *all, struct strbuf *out);
 extern const struct json_table run_summary_table;
 
-/* One run: question, verdict, environment, files with their sizes. Appends. */
+/* One run, or a folder of them: question, verdict, environment, files with their sizes. Appends. */
 void run_summary_text(const struct run_summary *b, int columns, struct strbuf *out);
 
 #endif

@@ -5,15 +5,16 @@
 #include "cli/output/formats.h"
 #include "cli/output/github.h"
 #include "cli/output/live.h"
+#include "cli/output/series_output.h"
 #include "cli/output/verdict.h"
 #include "report/json/results.h"
 
-static void print_line(const struct loaded_run *run)
+static void print_line(const char *name, enum verdict v, const char *sentence,
+		       const char *dir)
 {
 	struct strbuf out = STRBUF_INIT;
 
-	strbuf_addf(&out, "%s: %s: %s (%s)\n", run->f.run->header.plan.name,
-		    verdict_name(run->v.overall), run->v.sentence.en, run->dir);
+	strbuf_addf(&out, "%s: %s: %s (%s)\n", name, verdict_name(v), sentence, dir);
 	layout_clean(&out, 0);
 	cli_print(&out);
 }
@@ -51,7 +52,8 @@ static int cmd_analyse_print(const struct loaded_run *run,
 								     : "text",
 						       e),
 					   &t, e);
-	print_line(run);
+	print_line(run->f.run->header.plan.name, run->v.overall, run->v.sentence.en,
+		   run->dir);
 	return 0;
 }
 
@@ -82,6 +84,40 @@ int verdict_of_run(const char *dir, const struct verdict_opts *opts, struct err 
 	return rc;
 }
 
+/* Those of each finished run, and of the whole. */
+static int cmd_analyse_write_series(const struct cli *cli, const struct series_result *r,
+				    struct err *e)
+{
+	struct strbuf files = STRBUF_INIT;
+	int rc = 0;
+
+	for (size_t i = 0; rc == 0 && i < r->series.len; i++)
+		rc = format_files(&r->series.runs[i], &files, e);
+	strbuf_release(&files);
+	return rc < 0 ? -1 : series_write_result(cli, r, NULL, e);
+}
+
+static int cmd_analyse_series(const struct cli *cli, const struct text_list *dirs,
+			      struct err *e)
+{
+	struct series_result r;
+	int rc = series_result_open(&r, series_source_of(dirs, cli_rigour(cli)), e);
+
+	if (rc == 0)
+		rc = cmd_analyse_write_series(cli, &r, e);
+	if (rc == 0 && cli->count[OPTION_JSON])
+		rc = series_write_report(cli, &r, format_find("json", e),
+					 (struct report_request){0}, e);
+	else if (rc == 0 && cli->count[OPTION_QUIET])
+		print_line(r.state.scenario, r.state.verdict, r.state.sentence,
+			   dirs->items[0]);
+	else if (rc == 0)
+		series_print(&r);
+	rc = rc < 0 ? -1 : verdict_exit_code(r.state.verdict);
+	series_result_close(&r);
+	return rc;
+}
+
 int command_analyse(const struct cli *cli, struct err *e)
 {
 	struct verdict_opts opts = {.rigour = cli_rigour(cli),
@@ -92,7 +128,9 @@ int command_analyse(const struct cli *cli, struct err *e)
 
 	if (runs_named_or_latest(cli, 1, &dirs, e) < 0)
 		return -1;
-	rc = verdict_of_run(dirs.items[0], &opts, e);
+	rc = folder_has_result(folder_kind_of(dirs.items[0]))
+		     ? cmd_analyse_series(cli, &dirs, e)
+		     : verdict_of_run(dirs.items[0], &opts, e);
 	text_list_release(&dirs);
 	return rc;
 }

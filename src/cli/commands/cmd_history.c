@@ -6,6 +6,7 @@
 #include "cli/open/latest_runs.h"
 #include "cli/output/formats.h"
 #include "cli/output/live.h"
+#include "report/folder.h"
 #include "report/json/history_json.h"
 #include "report/sections/history_section.h"
 
@@ -66,7 +67,7 @@ static int history_print_named(const struct cli *cli, const char *dir, const cha
 	struct findings f;
 	struct run run;
 	size_t printed = 0;
-	int rc = run_open(&run, dir, e);
+	int rc = folder_refuse_several(dir, e) < 0 ? -1 : run_open(&run, dir, e);
 
 	if (rc < 0)
 		return -1;

@@ -30,7 +30,7 @@ static bool run_has_all_phases(const struct findings *f)
 }
 
 /* It shows the timeouts that are in effect, and that no fault is blamed for what happens anyway. Returns an exit code; 0: go on. */
-static int hunt_rehearse(struct hunt_runs *h, struct err *e)
+static int hunt_rehearse(struct hunt_runs *h, struct hunt_summary *summary, struct err *e)
 {
 	struct hunt_outcome o;
 	struct loaded_run run;
@@ -51,6 +51,9 @@ static int hunt_rehearse(struct hunt_runs *h, struct err *e)
 			"%s  without any fault: %s\nSee `kchaos report %s`, and hunt when that is fixed.\n",
 			o.result == HUNT_FAILED ? "FAIL" : "INCONCLUSIVE",
 			run.v.sentence.en, run.dir);
+		if (o.result == HUNT_FAILED)
+			summary->found = xasprintf("without any fault: %s",
+						   run.v.sentence.en);
 	} else {
 		hunt_space_find(&h->space, h->doc.root, &run.f);
 	}
@@ -112,10 +115,14 @@ static int hunt_conclude_nothing(struct hunt *h, struct err *e)
 	const struct hunt_coverage *c = &h->search.coverage;
 	const bool is_refused = c->episodes && h->runs.is_incomplete &&
 				cli_rigour(&h->runs.cli) & JUDGE_COMPLETE;
+	enum hunt_ending ending = is_refused ? HUNT_IS_REFUSED : HUNT_HAS_ENDED;
 
+	if (h->search.outcome.result == HUNT_STOPPED ||
+	    series_was_interrupted(&h->runs.runner))
+		ending = HUNT_IS_UNFINISHED;
 	hunt_report_list(&h->told, "boundary", &h->runs.boundaries);
 	hunt_report_nothing(&h->told, c, h->runs.doc.root, &h->runs.expected,
-			    &h->runs.held, is_refused);
+			    &h->runs.held, ending);
 	if (h->search.outcome.result == HUNT_STOPPED)
 		return err_set(
 			e, CODE_ENVIRONMENT,
@@ -123,28 +130,39 @@ static int hunt_conclude_nothing(struct hunt *h, struct err *e)
 	return c->episodes && !is_refused ? 0 : verdict_exit_code(VERDICT_INCONCLUSIVE);
 }
 
-static int hunt_save(struct hunt *h, int code, struct err *e)
+static int hunt_save_start(struct hunt *h, struct err *e)
 {
-	h->summary.scenario = xstrdup(path_last(h->runs.stem));
-	h->summary.seed = h->runs.seed;
-	h->summary.shard = (int32_t)h->shard.number;
-	h->summary.shards = (int32_t)h->shard.of;
+	h->summary = (struct hunt_summary){.scenario = xstrdup(path_last(h->runs.stem)),
+					   .seed = h->runs.seed,
+					   .shard = (int32_t)h->shard.number,
+					   .shards = (int32_t)h->shard.of,
+					   .is_unfinished = true};
+	return hunt_summary_save(&h->summary, h->runs.dir, e) < 0
+		       ? -1
+		       : series_write_start(&h->runs.cli, h->runs.dir, e);
+}
+
+/* `code` is that of hunt_execute(). */
+static int hunt_save_end(struct hunt *h, int code, struct err *e)
+{
+	h->summary.is_unfinished = code < 0 || series_was_interrupted(&h->runs.runner);
 	h->summary.is_conclusive = h->summary.found ||
-				   (code == 0 && !h->runs.runner.is_interrupted);
-	if (series_save_and_print(&h->told, h->runs.dir, "hunt.md", e) < 0)
+				   (code == 0 && !h->summary.is_unfinished);
+	series_print_tree(&h->told);
+	if ((h->told.len && series_save_tree(&h->told, h->runs.dir, "hunt.md", e) < 0) ||
+	    hunt_summary_save(&h->summary, h->runs.dir, e) < 0)
 		return -1;
-	return hunt_summary_save(&h->summary, h->runs.dir, e);
+	return series_write_end(&h->runs.cli, h->runs.dir, e);
 }
 
 static int hunt_execute(struct hunt *h, struct err *e)
 {
-	struct err later = {0};
 	int code;
 
 	if (!h->runs.runner.is_quiet)
 		(void)fprintf(stderr, "seed %" PRIu64 ", recorded in %s\n", h->runs.seed,
 			      h->runs.dir);
-	code = hunt_rehearse(&h->runs, e);
+	code = hunt_rehearse(&h->runs, &h->summary, e);
 	if (code != 0)
 		return code;
 	hunt_search(&h->search, &h->runs.space, &h->runs.ops, h->runs.seed, h->shard,
@@ -153,14 +171,14 @@ static int hunt_execute(struct hunt *h, struct err *e)
 	hunt_report_coverage(&h->told, &h->summary);
 	hunt_report_list(&h->told, "obstacle", &h->runs.obstacles);
 	hunt_report_list(&h->told, "warning", &h->runs.warnings);
-	code = h->search.outcome.result == HUNT_FAILED ? hunt_conclude_failure(h, e)
+	return h->search.outcome.result == HUNT_FAILED ? hunt_conclude_failure(h, e)
 						       : hunt_conclude_nothing(h, e);
-	return hunt_save(h, code, code < 0 ? &later : e) < 0 ? -1 : code;
 }
 
 int command_hunt(const struct cli *cli, struct err *e)
 {
 	struct hunt h = {.search_ns = HUNT_USUAL_NS, .shrink_ns = SHRINK_USUAL_NS};
+	struct err later = {0};
 	int rc;
 
 	if (series_budget_of_option(cli, OPTION_FOR, &h.search_ns, e) < 0 ||
@@ -168,9 +186,13 @@ int command_hunt(const struct cli *cli, struct err *e)
 	    series_shard_of_option(cli, &h.shard, e) < 0)
 		return -1;
 	rc = hunt_runs_open(&h.runs, cli, e);
+	if (rc == 0)
+		rc = hunt_save_start(&h, e);
 	if (rc == 0) {
 		series_begin(&h.runs.runner, cli);
 		rc = hunt_execute(&h, e);
+		if (hunt_save_end(&h, rc, rc < 0 ? &later : e) < 0)
+			rc = -1;
 		series_end(&h.runs.runner);
 	}
 	if (h.runs.runner.is_interrupted) {

@@ -6,6 +6,7 @@
 #include "cli/open/project.h"
 #include "cli/output/log_text.h"
 #include "cluster/cluster.h"
+#include "report/folder.h"
 
 enum { LOGS_TAIL = 100, LOGS_TAIL_MOST = 1000000 };
 
@@ -184,14 +185,16 @@ static int logs_of_run(const struct cli *cli, int64_t tail, struct err *e)
 	int rc;
 
 	only_run.n_args = cli->n_args && (logs_argument_is_path(cli->args[0]) ||
-					  run_dir_exists(cli->args[0]));
+					  folder_kind_of(cli->args[0]) != FOLDER_OTHER);
 	if (only_run.n_args) {
 		sources.args++;
 		sources.n_args--;
 	}
 	if (runs_named_or_latest(&only_run, 1, &dirs, e) < 0)
 		return -1;
-	rc = run_open(&run, dirs.items[0], e);
+	rc = folder_refuse_several(dirs.items[0], e) < 0
+		     ? -1
+		     : run_open(&run, dirs.items[0], e);
 	if (rc == 0) {
 		rc = logs_of_open_run(&sources, &run, tail, e);
 		run_close(&run);
@@ -217,7 +220,7 @@ static int logs_of_name(const struct cli *cli, int64_t tail, struct err *e)
 
 	if (logs_of_node(cli, tail, &why) == 0)
 		return 0;
-	if (run_dir_exists(cli->args[0]))
+	if (folder_kind_of(cli->args[0]) != FOLDER_OTHER)
 		return logs_of_run(cli, tail, e);
 	return err_set(e, (int)why.code, "%s; for a stored run: 'kchaos logs RUN %.100s'",
 		       why.msg, cli->args[0]);

@@ -8,6 +8,7 @@
 #include "predict/input/compose_settings.h"
 #include "predict/simulation/forecast.h"
 #include "record/reader.h"
+#include "report/folder.h"
 #include "report/forecast/check_json.h"
 #include "report/forecast/forecast_json.h"
 #include "report/loaded_run.h"
@@ -122,5 +123,6 @@ static int plan_run(const struct cli *cli, struct err *e)
 
 int command_plan(const struct cli *cli, struct err *e)
 {
-	return run_dir_exists(cli->args[0]) ? plan_run(cli, e) : plan_scenario(cli, e);
+	return folder_kind_of(cli->args[0]) == FOLDER_OTHER ? plan_scenario(cli, e)
+							    : plan_run(cli, e);
 }

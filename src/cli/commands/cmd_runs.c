@@ -2,8 +2,8 @@
 #include "base/layout.h"
 #include "cli/arguments/command.h"
 #include "cli/open/latest_runs.h"
-#include "cli/output/formats.h"
 #include "cli/output/live.h"
+#include "cli/output/series_output.h"
 #include "report/run_summary.h"
 
 int command_runs(const struct cli *cli, struct err *e)
@@ -26,12 +26,14 @@ int command_runs(const struct cli *cli, struct err *e)
 }
 
 /* Each format with the command that makes it. */
-static void cmd_show_append_formats(const char *dir, struct strbuf *out)
+static void cmd_show_append_formats(const struct run_summary *b, struct strbuf *out)
 {
 	struct table table = {.align = "ll"};
 
 	for (const struct format *f = formats; f->name; f++) {
-		table_add(&table, "kchaos report %s --format %s", dir, f->name);
+		if (folder_has_result(b->kind) && !series_has_format(f))
+			continue;
+		table_add(&table, "kchaos report %s --format %s", b->dir, f->name);
 		table_add(&table, "%s", f->about);
 	}
 	strbuf_addstr(out, "\nreports\n");
@@ -53,7 +55,8 @@ int command_show(const struct cli *cli, struct err *e)
 		rc = err_set(e, (int)b.code, "%s", b.why);
 	} else {
 		run_summary_text(&b, live_columns(), &out);
-		cmd_show_append_formats(b.dir, &out);
+		if (b.kind != FOLDER_RUNS)
+			cmd_show_append_formats(&b, &out);
 		cli_print(&out);
 	}
 	run_summary_release(&b);

@@ -153,7 +153,7 @@ int command_sweep(const struct cli *cli, struct err *e)
 				       e);
 	if (rc == 0)
 		rc = sweep_use_results(&runs, e);
-	if (rc == 0)
+	if (rc >= 0)
 		sweep_print(cli, &t);
 	for (size_t i = 0; i < t.n; i++) {
 		sweep_release(&t.clusters[i]);

@@ -7,7 +7,10 @@
 
 #include "cli/arguments/command.h"
 
-/* Without arguments: the `count` latest, oldest first, whatever their verdict; says on stderr which.
+enum { LATEST_RUNS_MAX = 2 };
+
+/* Without arguments: the `count` latest, oldest first, whatever their verdict, or the latest folder alone if it holds
+ * runs; says on stderr which.
  * -1: there are fewer, or a folder that may be newer cannot be read; nothing is left to release. */
 int runs_named_or_latest(const struct cli *cli, size_t count, struct text_list *dirs,
 			 struct err *e);

@@ -16,14 +16,12 @@ static int github_append_file(const char *path, const struct strbuf *text, struc
 	return rc;
 }
 
-static void github_append_summary(const struct loaded_run *run, const char *path)
+static void github_append_summary(const char *section, const char *path)
 {
-	struct strbuf whole = STRBUF_INIT, text = STRBUF_INIT;
+	struct strbuf text = STRBUF_INIT;
 	struct err e = {0};
 
-	github_summary(run, &whole);
-	github_fit_summary(strbuf_text(&whole), GITHUB_SUMMARY_MOST, &text);
-	strbuf_release(&whole);
+	github_fit_summary(section, GITHUB_SUMMARY_MOST, &text);
 	strbuf_addch(&text, '\n');
 	if (github_append_file(path, &text, &e) < 0)
 		log_warning(CODE_SUMMARY, "github",
@@ -36,8 +34,11 @@ void github_write_report(const struct loaded_run *run, const char *summary,
 {
 	struct strbuf text = STRBUF_INIT;
 
-	if (summary && *summary)
-		github_append_summary(run, summary);
+	if (summary && *summary) {
+		github_summary(run, &text);
+		github_append_summary(strbuf_text(&text), summary);
+		strbuf_clear(&text);
+	}
 	github_annotations(run, &text);
 	if (annotations)
 		(void)fputs(strbuf_text(&text), annotations);
@@ -52,4 +53,12 @@ void github_write_report_in_ci(const struct loaded_run *run)
 
 	github_write_report(run, summary,
 			    actions && strcmp(actions, "true") == 0 ? stderr : NULL);
+}
+
+void github_write_section_in_ci(const char *section)
+{
+	const char *summary = environment_get("GITHUB_STEP_SUMMARY");
+
+	if (summary && *summary)
+		github_append_summary(section, summary);
 }

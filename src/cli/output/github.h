@@ -16,4 +16,7 @@ void github_write_report(const struct loaded_run *run, const char *summary,
 /* The same, if the variables GITHUB_STEP_SUMMARY and GITHUB_ACTIONS are set. */
 void github_write_report_in_ci(const struct loaded_run *run);
 
+/* Appends this Markdown to the job's summary, if there is one. */
+void github_write_section_in_ci(const char *section);
+
 #endif

@@ -11,6 +11,9 @@
 
 enum { HUNT_COLUMN = 11 };
 
+static const char hunt_unfinished_words[] =
+	"The hunt is unfinished, and has found nothing.";
+
 /* Releases the text; an empty one adds nothing. */
 static void hunt_add_entry(struct tree *out, const char *label, struct strbuf *text)
 {
@@ -104,10 +107,33 @@ static void hunts_list_open(const struct hunt_summary *parts, const char *const 
 	free(present);
 }
 
-enum verdict hunt_report_joined(struct tree *out, const struct hunt_summary *parts,
-				const char *const *dirs, size_t len)
+struct hunts_answer hunts_answer_of(const struct hunt_summary *parts,
+				    const char *const *dirs, size_t len)
 {
-	enum verdict verdict = VERDICT_PASS;
+	struct hunts_answer a = {VERDICT_PASS, true, "Nothing was found."};
+	struct text_list open = {0};
+
+	hunts_list_open(parts, dirs, len, &open);
+	if (open.len)
+		a = (struct hunts_answer){
+			VERDICT_INCONCLUSIVE, true,
+			"Nothing was found, but a part of the hunt is missing or has no answer."};
+	text_list_release(&open);
+	for (size_t i = 0; i < len; i++)
+		if (parts[i].is_unfinished)
+			a = (struct hunts_answer){VERDICT_INCONCLUSIVE, false,
+						  hunt_unfinished_words};
+	for (size_t i = 0; i < len; i++)
+		if (parts[i].found)
+			return (struct hunts_answer){VERDICT_FAIL, a.is_finished,
+						     parts[i].found};
+	return a;
+}
+
+void hunt_report_joined(struct tree *out, const struct hunt_summary *parts,
+			const char *const *dirs, size_t len)
+{
+	struct hunts_answer answer = hunts_answer_of(parts, dirs, len);
 	struct hunt_summary all = {0};
 	struct text_list open = {0};
 
@@ -116,26 +142,22 @@ enum verdict hunt_report_joined(struct tree *out, const struct hunt_summary *par
 	hunt_report_coverage(out, &all);
 	hunts_list_open(parts, dirs, len, &open);
 	hunt_report_list(out, "no answer", &open);
+	for (size_t i = 0; i < len; i++)
+		if (parts[i].is_unfinished)
+			(void)tree_add_entry(out, "unfinished", HUNT_COLUMN, dirs[i]);
 	(void)tree_add(out, BLOCK_RAW, "\n");
 	for (size_t i = 0; i < len; i++)
-		if (parts[i].found) {
+		if (parts[i].found)
 			tree_add(out, BLOCK_PARAGRAPH, BOLD_TEXT("FOUND") " in %s: %s",
 				 dirs[i], parts[i].found)
 				->mood = STYLE_BAD;
-			verdict = VERDICT_FAIL;
-		}
-	if (verdict == VERDICT_PASS && open.len) {
-		(void)tree_add(
-			out, BLOCK_PARAGRAPH,
-			BOLD_TEXT(
-				"INCONCLUSIVE") " Nothing was found, but a part of the hunt is missing or has no answer.");
-		verdict = VERDICT_INCONCLUSIVE;
-	} else if (verdict == VERDICT_PASS) {
+	if (answer.verdict == VERDICT_INCONCLUSIVE)
+		(void)tree_add(out, BLOCK_PARAGRAPH, BOLD_TEXT("INCONCLUSIVE") " %s",
+			       answer.sentence);
+	else if (answer.verdict == VERDICT_PASS)
 		hunt_report_no_failure(out, all.episodes, all.left_out > 0);
-	}
 	text_list_release(&open);
 	hunt_summary_release(&all);
-	return verdict;
 }
 
 void hunt_report_list(struct tree *out, const char *label, const struct text_list *list)
@@ -146,7 +168,7 @@ void hunt_report_list(struct tree *out, const char *label, const struct text_lis
 
 void hunt_report_nothing(struct tree *out, const struct hunt_coverage *c,
 			 const struct ynode *scenario, const struct text_list *expected,
-			 const struct text_list *held, bool is_refused)
+			 const struct text_list *held, enum hunt_ending ending)
 {
 	struct strbuf good = STRBUF_INIT, open = STRBUF_INIT, left_out = STRBUF_INIT;
 
@@ -161,7 +183,10 @@ void hunt_report_nothing(struct tree *out, const struct hunt_coverage *c,
 	hunted_list_left_out(scenario, &left_out);
 	hunt_add_entry(out, "left out", &left_out);
 	(void)tree_add(out, BLOCK_RAW, "\n");
-	if (is_refused)
+	if (ending == HUNT_IS_UNFINISHED)
+		(void)tree_add(out, BLOCK_PARAGRAPH, BOLD_TEXT("INCONCLUSIVE") " %s",
+			       hunt_unfinished_words);
+	else if (ending == HUNT_IS_REFUSED)
 		(void)tree_add(
 			out, BLOCK_PARAGRAPH,
 			BOLD_TEXT(

@@ -9,15 +9,28 @@
 #include "yaml/tree.h"
 
 void hunt_report_coverage(struct tree *out, const struct hunt_summary *s);
-/* Of several hunts, which are in `dirs`. FAIL: one has found something. */
-enum verdict hunt_report_joined(struct tree *out, const struct hunt_summary *parts,
-				const char *const *dirs, size_t len);
+
+struct hunts_answer {
+	/* FAIL: one has found something. */
+	enum verdict verdict;
+	bool is_finished;
+	/* borrowed */
+	const char *sentence;
+};
+
+/* Of one hunt or several, which are in `dirs`. */
+struct hunts_answer hunts_answer_of(const struct hunt_summary *parts,
+				    const char *const *dirs, size_t len);
+void hunt_report_joined(struct tree *out, const struct hunt_summary *parts,
+			const char *const *dirs, size_t len);
+
 /* An entry for each item. */
 void hunt_report_list(struct tree *out, const char *label, const struct text_list *list);
-/* `is_refused`: by --complete. */
+/* HUNT_IS_REFUSED: by --complete. */
+enum hunt_ending { HUNT_HAS_ENDED, HUNT_IS_REFUSED, HUNT_IS_UNFINISHED };
 void hunt_report_nothing(struct tree *out, const struct hunt_coverage *c,
 			 const struct ynode *scenario, const struct text_list *expected,
-			 const struct text_list *held, bool is_refused);
+			 const struct text_list *held, enum hunt_ending ending);
 
 /* `run` is that of its outcome, and `file` has its scenario. Returns what follows "FOUND"; caller frees. */
 char *hunt_report_example(struct tree *out, const struct hunt_space *space,

@@ -4,8 +4,8 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "record/json_layout.h"
+#include "report/folder.h"
 
-#define HUNT_FILE "hunt.json"
 enum { HUNT_FILE_BYTES = 1 << 22, HUNT_COUNT_MOST = 1 << 30 };
 
 static const struct json_member tried_fault_rows[] = {
@@ -26,6 +26,7 @@ static const struct json_member hunt_summary_rows[] = {
 	MEMBER(INT32, struct hunt_summary, shards),
 	MEMBER(TEXT, struct hunt_summary, found),
 	MEMBER(BOOL, struct hunt_summary, is_conclusive),
+	MEMBER_OPTIONAL(BOOL, struct hunt_summary, is_unfinished),
 	MEMBER(INT64, struct hunt_summary, episodes),
 	MEMBER(INT64, struct hunt_summary, overlapping),
 	MEMBER(INT64, struct hunt_summary, left_out),
@@ -93,18 +94,9 @@ void hunt_summary_release(struct hunt_summary *s)
 	*s = (struct hunt_summary){0};
 }
 
-bool dir_has_hunt(const char *dir)
-{
-	char *path = path_join(dir, HUNT_FILE);
-	bool has = file_exists(path);
-
-	free(path);
-	return has;
-}
-
 int hunt_summary_save(const struct hunt_summary *s, const char *dir, struct err *e)
 {
-	char *path = path_join(dir, HUNT_FILE),
+	char *path = path_join(dir, FOLDER_HUNT_FILE),
 	     *text = json_layout_text(&hunt_summary_layout, s, 2);
 	int rc = file_write_atomic(path, text, strlen(text), e);
 
@@ -133,7 +125,7 @@ static bool hunt_summary_is_whole(const struct hunt_summary *s)
 
 int hunt_summary_load(struct hunt_summary *out, const char *dir, struct err *e)
 {
-	char *path = path_join(dir, HUNT_FILE);
+	char *path = path_join(dir, FOLDER_HUNT_FILE);
 	struct strbuf text = STRBUF_INIT;
 	int rc = file_read(path, HUNT_FILE_BYTES, &text, e);
 	json_t *root = json_loadb(strbuf_text(&text), text.len, 0, NULL);

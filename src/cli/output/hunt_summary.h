@@ -26,6 +26,8 @@ struct hunt_summary {
 	/* NULL: nothing. Then the hunt may have ended early, or have had no answer. */
 	char *found;
 	bool is_conclusive;
+	/* It is running, or was ended by a signal or an error. */
+	bool is_unfinished;
 };
 
 /* Sets the faults and the counts. */
@@ -35,7 +37,6 @@ void hunt_summary_cover(struct hunt_summary *s, const struct hunt_space *space,
 void hunt_summary_add(struct hunt_summary *to, const struct hunt_summary *part);
 void hunt_summary_release(struct hunt_summary *s);
 
-bool dir_has_hunt(const char *dir);
 int hunt_summary_save(const struct hunt_summary *s, const char *dir, struct err *e);
 int hunt_summary_load(struct hunt_summary *out, const char *dir, struct err *e);
 

@@ -5,6 +5,7 @@
 #include "base/file.h"
 #include "base/format.h"
 #include "base/mem.h"
+#include "cli/output/series_output.h"
 #include "cli/process/series_runner.h"
 #include "fault/journal.h"
 #include "predict/check/forecast_check.h"
@@ -228,13 +229,16 @@ static int sweep_run_one(const struct sweep_runs *s, size_t cluster, size_t faul
 /* Until one has taken place: start, 5 s before the failure, 45 s with it, reading back, removal. */
 #define USUAL_RUN_NS (90 * NS_PER_S)
 
+static bool sweep_is_planned(const struct sweep_runs *s, size_t cluster, size_t fault)
+{
+	return sweep_shows(s->table, fault) &&
+	       sweep_faults[fault].brokers <= s->table->clusters[cluster].brokers;
+}
+
 static bool sweep_is_due(const struct sweep_runs *s, size_t cluster, size_t fault)
 {
-	const struct sweep *c = &s->table->clusters[cluster];
-
-	return sweep_shows(s->table, fault) &&
-	       sweep_faults[fault].brokers <= c->brokers &&
-	       c->results[fault].state != SWEEP_MEASURED;
+	return sweep_is_planned(s, cluster, fault) &&
+	       s->table->clusters[cluster].results[fault].state != SWEEP_MEASURED;
 }
 
 static void sweep_print_end(const struct sweep_runs *s, size_t cluster, size_t fault)
@@ -288,24 +292,64 @@ static size_t sweep_count_due(const struct sweep_runs *s)
 	return n;
 }
 
+static void sweep_add_planned_run(const struct sweep_runs *s, size_t cluster,
+				  size_t fault, struct series_state *to)
+{
+	char *dir = sweep_run_dir(s, cluster, fault);
+	struct planned_run *run = series_state_add_run(to, path_last(dir));
+
+	if (!sweep_is_due(s, cluster, fault))
+		run->verdict = xstrdup(verdict_name(VERDICT_PASS));
+	free(dir);
+}
+
+static int sweep_save_state(const struct sweep_runs *s, struct err *e)
+{
+	struct series_state state = series_state_begin(FOLDER_SWEEP, "sweep");
+	size_t due = sweep_count_due(s);
+	int rc;
+
+	for (size_t i = 0; i < s->table->n; i++)
+		for (size_t f = 0; f < sweep_fault_count(); f++)
+			if (sweep_is_planned(s, i, f))
+				sweep_add_planned_run(s, i, f, &state);
+	state.is_finished = !due;
+	state.verdict = due ? VERDICT_INCONCLUSIVE : VERDICT_PASS;
+	free(state.sentence);
+	state.sentence = xasprintf(
+		"the sweep %s %zu of its %zu runs; 'kchaos sweep' with '-o' prints the table",
+		due ? "is unfinished: this report has" : "has measured",
+		state.n_runs - due, state.n_runs);
+	rc = series_state_save(&state, s->dir, e);
+	series_state_release(&state);
+	return rc;
+}
+
 static int sweep_run_due(const struct sweep_runs *s, struct err *e)
 {
 	struct series_runner runner = {.all = sweep_count_due(s),
 				       .usual_ns = USUAL_RUN_NS};
+	struct err later = {0};
 	int rc = 0;
 
+	if (sweep_save_state(s, e) < 0 || series_write_start(s->cli, s->dir, e) < 0)
+		return -1;
 	series_begin(&runner, s->cli);
 	for (size_t i = 0; rc == 0 && i < s->table->n; i++)
 		for (size_t f = 0; rc == 0 && f < sweep_fault_count(); f++)
 			if (sweep_is_due(s, i, f))
 				rc = sweep_step(s, &runner, i, f, e);
+	e = rc < 0 ? &later : e;
+	if (sweep_save_state(s, e) < 0 || series_write_end(s->cli, s->dir, e) < 0)
+		rc = -1;
 	series_end(&runner);
 	if (rc == 0 && sweep_count_due(s) && !runner.is_quiet)
 		(void)fprintf(
 			stderr,
 			"%zu of %zu runs were inconclusive; the same command tries them again\n",
 			sweep_count_due(s), runner.all);
-	return rc;
+	return rc == 0 && sweep_count_due(s) ? verdict_exit_code(VERDICT_INCONCLUSIVE)
+					     : rc;
 }
 
 /* Two sweeps at the same time would measure each other's load. The lock ends with this process and its run. */

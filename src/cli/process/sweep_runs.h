@@ -20,7 +20,7 @@ struct sweep_runs {
 /* Reads the results that are there. */
 void sweep_runs_read(const struct sweep_runs *s);
 
-/* Runs what has no result, one after the other. Ctrl-C ends the current run in order and then returns an error. */
+/* Runs what has no result, one after the other, and returns the exit code. Ctrl-C ends the current run in order and then returns an error. */
 int sweep_runs_make(const struct sweep_runs *s, struct err *e);
 
 #endif

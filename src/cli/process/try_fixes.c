@@ -237,6 +237,18 @@ static bool fix_trials_try(struct fix_trials *t, const struct text_list *sets,
 	return is_last;
 }
 
+/* What stays of trials that are killed. */
+static int fix_trials_save_start(struct fix_trials *t, const char *dir, struct err *e)
+{
+	size_t len = t->told.len;
+	int rc;
+
+	(void)tree_add(&t->told, BLOCK_PARAGRAPH, "The trials are unfinished.");
+	rc = series_save_tree(&t->told, dir, "fixes.md", e);
+	tree_cut(&t->told, len);
+	return rc;
+}
+
 static int fix_trials_make(struct fix_trials *t, const char *dir, struct err *e)
 {
 	bool has_passed = false;
@@ -247,7 +259,8 @@ static int fix_trials_make(struct fix_trials *t, const char *dir, struct err *e)
 	t->dir = path_join(dir, "fixes");
 	t->candidates = fix_candidates_of(&t->failed.f, &t->failed.v);
 	tree_add_heading(&t->told, 1, "Fixes that were tried", NULL);
-	for (size_t i = 0; i < t->candidates.len && !has_passed; i++)
+	rc = fix_trials_save_start(t, dir, e);
+	for (size_t i = 0; rc == 0 && i < t->candidates.len && !has_passed; i++)
 		has_passed = fix_trials_try(t, &t->candidates.at[i], i + 1);
 	if (!has_passed)
 		(void)tree_add(
@@ -257,7 +270,10 @@ static int fix_trials_make(struct fix_trials *t, const char *dir, struct err *e)
 			: t->undecided
 				? "No fix was measured, but not every candidate is decided."
 				: "Nothing helped.");
-	rc = series_save_and_print(&t->told, dir, "fixes.md", e);
+	if (rc == 0) {
+		rc = series_save_tree(&t->told, dir, "fixes.md", e);
+		series_print_tree(&t->told);
+	}
 	fix_candidates_release(&t->candidates);
 	tree_release(&t->told);
 	loaded_run_close(&t->failed);

@@ -227,6 +227,31 @@ int experiment_check_single(const struct cli *cli, struct err *e)
 		       : 0;
 }
 
+/* Makes the folder, which says from now on which runs it is to have. */
+static int varied_series_save_plan(struct varied_series *s, struct err *e)
+{
+	struct series_state plan = series_state_begin(FOLDER_SERIES, s->previews->name);
+	int rc = record_make_dir(s->dir, e);
+
+	for (size_t round = 0; round < s->rounds; round++)
+		for (size_t i = 0; shard_has(s->shard, round) && i < s->variants.len;
+		     i++) {
+			char *dir = series_run_dir(s->dir, i, round);
+
+			(void)series_state_add_run(&plan, path_last(dir));
+			free(dir);
+		}
+	s->runner.all = plan.n_runs;
+	if (rc == 0 && s->shard.of)
+		rc = series_save_shard(s->dir, s->shard, e);
+	if (rc == 0 && plan.n_runs)
+		rc = series_state_save(&plan, s->dir, e) < 0
+			     ? -1
+			     : series_write_start(s->cli, s->dir, e);
+	series_state_release(&plan);
+	return rc;
+}
+
 static int varied_series_prepare(struct varied_series *s, struct err *e)
 {
 	const struct cli *cli = s->cli;
@@ -244,12 +269,8 @@ static int varied_series_prepare(struct varied_series *s, struct err *e)
 	s->runner = (struct series_runner){
 		.usual_ns = s->previews->about_ns,
 		.jobs = series_count_jobs(s->previews, (size_t)jobs)};
-	for (size_t round = 0; round < s->rounds; round++)
-		s->runner.all += shard_has(s->shard, round) ? s->variants.len : 0;
 	s->dir = run_dir_of_options(cli, s->previews->name);
-	if (record_make_dir(s->dir, e) < 0)
-		return -1;
-	return s->shard.of ? series_save_shard(s->dir, s->shard, e) : 0;
+	return varied_series_save_plan(s, e);
 }
 
 static int varied_series_start(struct varied_series *s, size_t variant, size_t round,
@@ -311,11 +332,31 @@ static int varied_series_run(struct varied_series *s, struct err *e)
 	return varied_series_wait(s, 0, e);
 }
 
+/* Those of its folder, and the write-up that -o asks for. */
+static int varied_series_write(const struct cli *cli, const struct series_result *r,
+			       struct err *e)
+{
+	const char *wanted = cli->value[OPTION_OUT];
+	struct text_list names = {0};
+	int rc = series_write_result(cli, r, &names, e);
+
+	if (rc == 0 && run_document_is_wanted(cli)) {
+		rc = series_write_report(cli, r, format_of_file(wanted),
+					 (struct report_request){.file = wanted}, e);
+		if (rc == 0)
+			text_list_add(&names, wanted);
+	}
+	for (size_t i = 0; !cli->count[OPTION_QUIET] && i < names.len; i++)
+		(void)fprintf(stderr, "wrote %s\n", names.items[i]);
+	text_list_release(&names);
+	return rc;
+}
+
 /* Also after an error of the series. */
 static int varied_series_report(const struct varied_series *s, struct err *e)
 {
 	const char *dir = s->dir;
-	struct run_series all;
+	struct series_result all;
 	int rc;
 
 	if (!s->runner.all) {
@@ -324,18 +365,18 @@ static int varied_series_report(const struct varied_series *s, struct err *e)
 			s->rounds, s->rounds == 1 ? "" : "s");
 		return 0;
 	}
-	rc = run_series_open(&all, (struct series_source){&dir, 1, cli_rigour(s->cli), 0},
-			     e) < 0
-		     ? -1
-		     : verdict_exit_code(run_series_verdict(&all));
+	rc = series_result_open(
+		&all, (struct series_source){&dir, 1, cli_rigour(s->cli), 0}, e);
+	if (rc == 0) {
+		rc = varied_series_write(s->cli, &all, e) < 0
+			     ? -1
+			     : verdict_exit_code(all.state.verdict);
+		series_print(&all);
+	}
 	if (rc == 0 && s->errors)
 		rc = verdict_exit_code(VERDICT_INCONCLUSIVE);
-	if (all.len && series_write_files(s->cli, &all, s->dir, e) < 0)
-		rc = -1;
-	if (all.len)
-		series_print(&all);
 	(void)fflush(stdout);
-	run_series_close(&all);
+	series_result_close(&all);
 	return rc;
 }
 

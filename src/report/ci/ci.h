@@ -7,6 +7,16 @@
 #define REPORT_CI_CI_H
 
 #include "report/loaded_run.h"
+#include "report/series_state.h"
+
+/* Is a series a test of its own? It is if its runs are not all of it. *out is the verdict of that test. */
+static inline bool series_is_a_test(const struct report_request *t, enum verdict *out)
+{
+	if (!t->state || (t->state->is_finished && t->len))
+		return false;
+	*out = t->len ? VERDICT_INCONCLUSIVE : t->state->verdict;
+	return true;
+}
 
 /* A suite per phase and one for the whole run, a case per expectation; inconclusive is an error. */
 report_fn report_junit;

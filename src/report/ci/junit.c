@@ -289,11 +289,35 @@ static void suite(struct junit *j, const struct suite *s)
 	strbuf_addstr(j->out, "  </testsuite>\n");
 }
 
+static void junit_append_series(struct junit *j, enum verdict v)
+{
+	const struct series_state *s = j->all->state;
+	const char *kind = folder_kind_words(s->kind);
+	struct junit_counts t = {0};
+
+	junit_count_verdict(&t, v);
+	xml_tag(j->out, "  <testsuite name=\"%s: %s\"", s->scenario, kind);
+	junit_append_counts(j, &t, 0);
+	xml_tag(j->out,
+		">\n    <testcase classname=\"kchaos.%s\" name=\"%s\" time=\"0.000\">\n",
+		kind, s->scenario);
+	if (v != VERDICT_PASS)
+		xml_tag(j->out, "      <%s type=\"%s\" message=\"%s\"/>\n",
+			v == VERDICT_FAIL ? "failure" : "error",
+			v == VERDICT_FAIL ? "expectation" : "inconclusive", s->sentence);
+	strbuf_addstr(j->out, "      <system-out>");
+	xml_text(j->out, s->sentence);
+	strbuf_addstr(j->out, "</system-out>\n    </testcase>\n  </testsuite>\n");
+}
+
 static void junit_begin_root(struct junit *j)
 {
 	struct junit_counts sum = {0};
 	int64_t length = 0;
+	enum verdict of_series;
 
+	if (series_is_a_test(j->all, &of_series))
+		junit_count_verdict(&sum, of_series);
 	for (size_t i = 0; i < j->all->len; i++) {
 		const struct loaded_run *run = &j->all->runs[i];
 
@@ -312,9 +336,12 @@ static void junit_begin_root(struct junit *j)
 int report_junit(const struct report_request *t, struct strbuf *out, UNUSED struct err *e)
 {
 	struct junit j = {.all = t, .out = out};
+	enum verdict of_series;
 
 	strbuf_addstr(out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
 	junit_begin_root(&j);
+	if (series_is_a_test(t, &of_series))
+		junit_append_series(&j, of_series);
 	for (size_t i = 0; i < t->len; i++) {
 		struct suite s = {&t->runs[i], WHOLE_RUN};
 

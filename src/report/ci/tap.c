@@ -143,13 +143,27 @@ static void tap_append_summary(const struct loaded_run *run, struct strbuf *out)
 	tap_append_comments(story_figures(&run->v), out);
 }
 
+static void tap_append_series(const struct series_state *s, enum verdict v, size_t number,
+			      struct strbuf *out)
+{
+	strbuf_addf(out, "%sok %zu - ", v == VERDICT_PASS ? "" : "not ", number);
+	tap_append_description(out, s->scenario);
+	strbuf_addf(out, ", %s: ", verdict_name(v));
+	tap_append_description(out, s->sentence);
+	strbuf_addch(out, '\n');
+}
+
 int report_tap(const struct report_request *t, struct strbuf *out, UNUSED struct err *e)
 {
-	size_t n = 0, number = 0;
+	enum verdict of_series = VERDICT_PASS;
+	bool has_series = series_is_a_test(t, &of_series);
+	size_t n = has_series, number = 0;
 
 	for (size_t i = 0; i < t->len; i++)
 		n += t->runs[i].v.len ? t->runs[i].v.len : 1;
 	strbuf_addf(out, "TAP version 13\n1..%zu\n", n);
+	if (has_series)
+		tap_append_series(t->state, of_series, ++number, out);
 	for (size_t i = 0; i < t->len; i++) {
 		const struct loaded_run *run = &t->runs[i];
 

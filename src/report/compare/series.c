@@ -3,9 +3,10 @@
 #include "analyse/application/subject.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/str.h"
 #include "report/compare/parts.h"
+#include "report/series_state.h"
 
-#define SHARD_FILE "shard"
 enum { SHARD_FILE_BYTES = 64 };
 
 /* ---- the runs ---- */
@@ -35,7 +36,7 @@ static size_t series_count_rounds(const char *dir, size_t variant)
 
 int series_save_shard(const char *dir, struct shard shard, struct err *e)
 {
-	char *path = path_join(dir, SHARD_FILE),
+	char *path = path_join(dir, FOLDER_SHARD_FILE),
 	     *text = xasprintf("%zu/%zu\n", shard.number, shard.of);
 	int rc = file_write_atomic(path, text, strlen(text), e);
 
@@ -46,7 +47,7 @@ int series_save_shard(const char *dir, struct shard shard, struct err *e)
 
 static struct shard series_read_shard(const char *dir)
 {
-	char *path = path_join(dir, SHARD_FILE);
+	char *path = path_join(dir, FOLDER_SHARD_FILE);
 	struct strbuf text = STRBUF_INIT;
 	struct shard shard = {0};
 
@@ -55,11 +56,6 @@ static struct shard series_read_shard(const char *dir)
 	strbuf_release(&text);
 	free(path);
 	return shard;
-}
-
-bool dir_has_series(const char *dir)
-{
-	return series_count_rounds(dir, 0) > 0 || series_read_shard(dir).of;
 }
 
 /* One that ended by itself before its faults has a verdict. */
@@ -79,6 +75,28 @@ struct series_folder {
 	struct shard shard;
 	size_t rounds[SERIES_VARIANTS_MAX];
 };
+
+/* The rounds of the plan, where it has more than those that have begun. */
+static int series_add_planned(struct run_series *s, struct series_folder *f,
+			      struct err *e)
+{
+	struct series_state plan;
+	int rc = series_state_load(&plan, f->dir, e);
+
+	for (size_t i = 0; rc == 0 && i < plan.n_runs; i++) {
+		const char *name = plan.runs[i].name;
+		size_t variant = (size_t)(*name - 'A');
+		int64_t round;
+
+		if (variant < SERIES_VARIANTS_MAX && str_to_int(name + 1, &round) &&
+		    round > (int64_t)f->rounds[variant] && round <= SERIES_RUNS_MAX)
+			f->rounds[variant] = (size_t)round;
+	}
+	if (!s->scenario)
+		s->scenario = xstrdup_or_null(plan.scenario);
+	series_state_release(&plan);
+	return rc;
+}
 
 static void series_open_run(struct run_series *s, const char *dir, size_t variant,
 			    size_t round, unsigned rigour)
@@ -100,7 +118,7 @@ static void series_open_run(struct run_series *s, const char *dir, size_t varian
 static void series_open_variant(struct run_series *s, struct series_source from,
 				const struct series_folder *folders, size_t variant)
 {
-	size_t first = s->len;
+	size_t first = s->len, unfinished = s->unfinished.len;
 
 	for (size_t round = 0; round < SERIES_RUNS_MAX; round++)
 		for (const struct series_folder *f = folders; f < folders + from.len; f++)
@@ -108,7 +126,8 @@ static void series_open_variant(struct run_series *s, struct series_source from,
 				series_open_run(s, f->dir, variant, round, from.rigour);
 	if (s->len > first)
 		s->variants[s->n_variants++] = (struct series_variant){
-			*LETTER(variant), NULL, s->runs + first, s->len - first};
+			*LETTER(variant), NULL, s->runs + first, s->len - first,
+			s->unfinished.len - unfinished};
 }
 
 static void series_list_missing_shards(struct run_series *s,
@@ -236,15 +255,20 @@ int run_series_open(struct run_series *s, struct series_source from, struct err 
 	size_t n = 0;
 	int rc = 0;
 
+	*s = (struct run_series){0};
 	for (size_t i = 0; i < from.len; i++) {
 		folders[i] = (struct series_folder){
 			from.dirs[i], series_read_shard(from.dirs[i]), {0}};
 		for (size_t k = 0; k < SERIES_VARIANTS_MAX; k++)
 			if (!k || !from.only || k == from.only)
-				n += folders[i].rounds[k] = series_count_rounds(
-					from.dirs[i], k);
+				folders[i].rounds[k] = series_count_rounds(from.dirs[i],
+									   k);
+		if (rc == 0)
+			rc = series_add_planned(s, &folders[i], e);
+		for (size_t k = 0; k < SERIES_VARIANTS_MAX; k++)
+			n += folders[i].rounds[k];
 	}
-	*s = (struct run_series){.runs = xcalloc(n + 1, sizeof(*s->runs))};
+	s->runs = xcalloc(n + 1, sizeof(*s->runs));
 	for (size_t i = 0; i < SERIES_VARIANTS_MAX; i++)
 		series_open_variant(s, from, folders, i);
 	series_list_missing_shards(s, folders, from.len);
@@ -253,6 +277,8 @@ int run_series_open(struct run_series *s, struct series_source from, struct err 
 		if (rc == 0 && from.len > 1)
 			rc = series_check_joined(&s->variants[i], e);
 	}
+	if (!s->scenario)
+		s->scenario = xstrdup(s->len ? s->runs->run.header.plan.name : "series");
 	series_add_rows(s);
 	free(folders);
 	return rc;
@@ -263,6 +289,7 @@ void run_series_close(struct run_series *s)
 	for (size_t i = 0; i < s->n_variants; i++)
 		free(s->variants[i].label);
 	loaded_runs_close(s->runs, s->len);
+	free(s->scenario);
 	text_list_release(&s->unfinished);
 	text_list_release(&s->missing_shards);
 	series_rows_release(&s->rows);

@@ -18,14 +18,17 @@ struct series_variant {
 	/* within those of the series */
 	const struct loaded_run *runs;
 	size_t len;
+	/* further runs of it */
+	size_t unfinished;
 };
 
 struct run_series {
+	char *scenario;
 	struct loaded_run *runs;
 	size_t len;
 	struct series_variant variants[SERIES_VARIANTS_MAX];
 	size_t n_variants;
-	/* "B2": runs that ended before their last phase, or cannot be read */
+	/* "B2": runs that have not begun, ended before their last phase, or cannot be read */
 	struct text_list unfinished;
 	/* "2/4": parts of the series that are in none of its folders */
 	struct text_list missing_shards;
@@ -35,7 +38,6 @@ struct run_series {
 
 /* "DIR/B2", for variant 1 in round 1. Caller frees. */
 char *series_run_dir(const char *dir, size_t variant, size_t round);
-bool dir_has_series(const char *dir);
 
 /* Marks the folder as a part of a series. */
 int series_save_shard(const char *dir, struct shard shard, struct err *e);
@@ -48,7 +50,7 @@ struct series_source {
 	size_t only;
 };
 
-/* It may have no run. Fails if the folders are not of one series. The caller closes it in any case. */
+/* It may have no run. Fails if the folders are not of one series, or a plan is damaged. The caller closes it in any case. */
 int run_series_open(struct run_series *s, struct series_source from, struct err *e);
 void run_series_close(struct run_series *s);
 
@@ -73,7 +75,10 @@ enum verdict run_series_verdict(const struct run_series *s);
 /* For a pipeline: fail if a variant is worse than the first, and inconclusive if runs are missing to say that it is not. */
 enum verdict run_series_regression(const struct run_series *s);
 
-/* ---- series_report.c, for a series with at least one run ---- */
+/* ---- series_report.c ---- */
+
+/* "passed 5 of 6", or the answer to `which_role`. The others need a series with at least one run. */
+struct message run_series_outcome(const struct run_series *s);
 
 /* The verdicts of the variants, and the table. */
 void run_series_tell_runs(const struct run_series *s, enum lang lang, struct tree *out);

@@ -85,13 +85,14 @@ static struct message series_judgement(const struct run_series *s,
 	return m.en ? m : message_text("");
 }
 
-static struct message series_passes(const struct loaded_run *runs, size_t len)
+static struct message series_passes(const struct loaded_run *runs, size_t len,
+				    size_t unfinished)
 {
 	size_t n = 0;
 
 	for (size_t i = 0; i < len; i++)
 		n += runs[i].v.overall == VERDICT_PASS;
-	return MESSAGE(SERIES_PASSED, n, len);
+	return MESSAGE(SERIES_PASSED, n, len + unfinished);
 }
 
 /* With the verdict of its worst run. */
@@ -106,9 +107,9 @@ static void series_tell_variants(const struct series_report *t)
 		for (size_t k = 1; k < v->len && worst->v.overall != VERDICT_FAIL; k++)
 			if (v->runs[k].v.overall != VERDICT_PASS)
 				worst = &v->runs[k];
-		sentences_add(
-			&all, 0,
-			MESSAGE(APP_CLIENT, v->label, series_passes(v->runs, v->len)));
+		sentences_add(&all, 0,
+			      MESSAGE(APP_CLIENT, v->label,
+				      series_passes(v->runs, v->len, v->unfinished)));
 		sentences_add(&all, SENTENCE_DETAIL,
 			      MESSAGE(SERIES_RUN, loaded_run_name(worst),
 				      sentence_verdict(worst->v.overall),
@@ -277,8 +278,7 @@ static struct message series_boundary(const struct run_series *s)
 	return all;
 }
 
-/* The answer to `which_role`, or else the number of runs that passed. */
-static struct message series_outcome(const struct run_series *s)
+struct message run_series_outcome(const struct run_series *s)
 {
 	static const enum msg_id answers[] = {
 		[ROLE_IS_BROKERS] = MSG_SERIES_ROLE_BROKERS,
@@ -288,9 +288,16 @@ static struct message series_outcome(const struct run_series *s)
 		[ROLE_IS_OPEN] = MSG_SERIES_ROLE_OPEN};
 	const char *setting;
 	enum role_answer role = run_series_role(s, &setting);
+	struct message m = MESSAGE_NONE;
 
-	return role == ROLE_NOT_ASKED ? series_passes(s->runs, s->len)
-				      : MESSAGE_OF(answers[role], setting);
+	if (s->unfinished.len)
+		m = MESSAGE(SERIES_PARTIAL, s->len, s->len + s->unfinished.len);
+	if (role != ROLE_NOT_ASKED)
+		message_append(&m, "; ", MESSAGE_OF(answers[role], setting));
+	else if (s->len || !m.en)
+		message_append(&m, "; ",
+			       series_passes(s->runs, s->len, s->unfinished.len));
+	return m;
 }
 
 void run_series_tell_result(const struct run_series *s, enum lang lang, struct tree *out)
@@ -299,7 +306,7 @@ void run_series_tell_result(const struct run_series *s, enum lang lang, struct t
 	struct text_list unproven = {0};
 	struct sentences all = {0};
 	enum verdict v = run_series_verdict(t->s);
-	struct message result = series_outcome(t->s);
+	struct message result = run_series_outcome(t->s);
 	struct message boundary = v == VERDICT_PASS ? series_boundary(t->s)
 						    : MESSAGE_NONE;
 

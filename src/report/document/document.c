@@ -7,6 +7,7 @@
 #include "report/document/figures.h"
 #include "report/document/sections.h"
 #include "report/render/converter.h"
+#include "report/series_state.h"
 
 enum { FILE_MOST = 64 << 20 };
 
@@ -29,6 +30,19 @@ static void write_run(struct writer *w)
 	write_appendix(w);
 }
 
+/* In the parts that a series has with runs, which later take their places. */
+static void write_without_runs(const struct report_request *t, struct tree *tree)
+{
+	struct writer w = {.tree = tree};
+
+	w_part_begin(&w, "title");
+	tree_add_heading(tree, 1, t->state->scenario, NULL);
+	tree_close(tree);
+	w_part_begin(&w, "series");
+	t->tell(t, tree);
+	tree_close(tree);
+}
+
 static int write_fresh(const struct report_request *t, enum medium medium,
 		       struct tree *tree, struct err *e)
 {
@@ -36,6 +50,10 @@ static int write_fresh(const struct report_request *t, enum medium medium,
 	size_t n_runs = t->series ? 1 : t->len;
 
 	tree->styles_messages = true;
+	if (!t->len) {
+		write_without_runs(t, tree);
+		return 0;
+	}
 	for (size_t i = 0; shelf.rc == 0 && i < n_runs; i++) {
 		struct writer w = {.loaded = &t->runs[i],
 				   .f = &t->runs[i].f,

@@ -1,6 +1,7 @@
 /* print.c - the frame of the document on paper: one HTML file for A4. */
 #include "report/document/sections.h"
 #include "report/render/escape.h"
+#include "report/series_state.h"
 
 /* A heading stays with its answer, and a caption with its table or quotation. */
 static const char print_style[] =
@@ -38,7 +39,8 @@ void write_printable(const struct report_request *t, const struct tree *tree,
 		"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
 		"<title>%s</title>\n",
 		t->lang == LANG_RU ? "ru" : "en",
-		plan_title_in(&t->runs[0].f.run->header.plan, t->lang));
+		t->len ? plan_title_in(&t->runs[0].f.run->header.plan, t->lang)
+		       : t->state->scenario);
 	strbuf_addf(out, "<style>\n%s</style>\n</head>\n<body>\n", print_style);
 	tree_to_html(tree, true, out);
 	strbuf_addstr(out, "</body>\n</html>\n");

@@ -21,22 +21,34 @@ static const char *run_summary_colour(const struct run_summary *b)
 								      : RED;
 }
 
+/* "fail, 1 of 11", "inconclusive, unfinished series of 6 runs" */
+static void run_summary_append_verdict(const struct run_summary *b, struct strbuf *out)
+{
+	if (b->why) {
+		strbuf_addf(out, "cannot be read: %s [%s]", b->why, code_text(b->code));
+		return;
+	}
+	if (b->kind != FOLDER_RUNS)
+		strbuf_addstr(out, b->verdict ? b->verdict : b->unjudged);
+	if (b->not_held > 0)
+		strbuf_addf(out, ", %" PRId64 " of %" PRId64, b->not_held,
+			    b->expectations);
+	if (folder_has_result(b->kind))
+		strbuf_addf(out, ", %s%s of ", b->is_unfinished ? "unfinished " : "",
+			    folder_kind_words(b->kind));
+	if (folder_holds_runs(b->kind))
+		strbuf_addf(out, "%zu run%s", b->n_runs, b->n_runs == 1 ? "" : "s");
+}
+
 static void run_summary_add_row(const struct run_summary *b, bool colour,
 				struct table *table)
 {
 	struct strbuf verdict = STRBUF_INIT;
 
-	if (b->why)
-		strbuf_addf(&verdict, "cannot be read: %s [%s]", b->why,
-			    code_text(b->code));
-	else
-		strbuf_addstr(&verdict, b->verdict ? b->verdict : b->unjudged);
-	if (b->verdict && b->not_held) /* "fail, 1 of 11" */
-		strbuf_addf(&verdict, ", %" PRId64 " of %" PRId64, b->not_held,
-			    b->expectations);
-	TABLE_ADD(table, path_last(b->dir), b->why ? "-" : b->header.plan.name,
+	run_summary_append_verdict(b, &verdict);
+	TABLE_ADD(table, path_last(b->dir), b->scenario ? b->scenario : "-",
 		  b->why ? "-" : run_summary_when(b, (char[40]){0}, 40),
-		  b->verdict ? DURATION_TEXT(b->length_ns) : "-");
+		  b->length_ns >= 0 ? DURATION_TEXT(b->length_ns) : "-");
 	table_add(table, "%s%s%s", colour ? run_summary_colour(b) : "",
 		  strbuf_text(&verdict), colour ? PLAIN : "");
 	strbuf_release(&verdict);
@@ -112,6 +124,30 @@ static void scenario_facts(const struct run_summary *b, struct table *table)
 	}
 }
 
+static void several_facts(const struct run_summary *b, struct table *table)
+{
+	struct strbuf verdict = STRBUF_INIT;
+
+	run_summary_append_verdict(b, &verdict);
+	run_summary_add_fact(table, "scenario", b->scenario);
+	TABLE_ADD(table, "began");
+	table_add(table, "%s UTC", run_summary_when(b, (char[40]){0}, 40));
+	TABLE_ADD(table, b->kind == FOLDER_RUNS ? "holds" : "verdict",
+		  strbuf_text(&verdict));
+	strbuf_release(&verdict);
+}
+
+static void run_summary_print_runs(const struct run_summary *b, struct strbuf *out)
+{
+	struct run_summaries all;
+
+	if (run_summaries_read(&all, b->dir, &(struct err){0}) == 0 && all.len) {
+		strbuf_addch(out, '\n');
+		run_summaries_text(&all, false, out);
+	}
+	run_summaries_release(&all);
+}
+
 static struct amount amount_of(const char *path);
 
 static void file_row(struct table *table, const char *name, const struct amount *a)
@@ -179,10 +215,16 @@ void run_summary_text(const struct run_summary *b, int columns, struct strbuf *o
 	size_t begin = out->len;
 
 	strbuf_addf(out, "%s\n", path_last(b->dir));
-	scenario_facts(b, &facts);
-	cluster_facts(b, &facts);
-	environment_facts(b, &facts);
+	if (folder_holds_runs(b->kind)) {
+		several_facts(b, &facts);
+	} else {
+		scenario_facts(b, &facts);
+		cluster_facts(b, &facts);
+		environment_facts(b, &facts);
+	}
 	table_print(&facts, INDENT, layout_columns(columns), out);
+	if (folder_holds_runs(b->kind))
+		run_summary_print_runs(b, out);
 	run_summary_print_files(b, layout_columns(columns), out);
 	layout_clean(out, begin);
 }

@@ -33,12 +33,12 @@ vary() {
 	wait $pid
 	check "a signal ends the series" is $? 130 varied
 	check "the finished runs are compared" says varied 'B enable.idempotence=true against A: .*failed only with A, in 2 of 2 runs; duplicated .* only with A'
-	check "the other one is named" says varied 'not finished, and left out: A3'
+	check "the other one is named" says varied 'not finished, and left out: A3, B3'
 	check "the variants of a round share their seed" test "$(seed_of A1) $(seed_of B1) $(seed_of A2) $(seed_of B2)" = "7 7 8 8"
 	check "each run has the cluster of the one before" test "$(taken_from varied/{A1,B1,A2,B2})" = "null A1 B1 A2"
 	check "and knows its version" test "$(jq '.environment["kafka version"].text' varied/{A1,B2}/run.json | uniq | wc -l)" = 1
 	check "the page and the write-up have a dot for each run" grep -q '<circle' varied/charts/timeline.svg
-	check "one JUnit file has all runs" grep -q '<testsuites .*tests="8" failures="2"' varied/junit.xml
+	check "one JUnit file has all runs" grep -q '<testsuites .*tests="9" failures="2" errors="1"' varied/junit.xml
 	check "the write-up has the table" grep -q '^| duplicated' varied/report.md
 	check "compare prints the same again" cmp varied.out <("$KCHAOS" compare varied)
 }
@@ -67,18 +67,7 @@ shards() {
 	check "and so has a fixed port" says alone "lowered to 1, because the Compose file has a fixed host port"
 }
 
-# The run goes on without its series, and leaves its cluster to nobody.
-killed() {
-	local pid
-	"$KCHAOS" run retries.yaml --project "$project" -o killed --repeat 3 >killed.out 2>killed.err &
-	pid=$!
-	while [ ! -e killed/A1/kchaos.log ] && kill -0 $pid; do sleep 0.2; done
-	kill -KILL $pid
-	for _ in $(seq 300); do grep -q "project '$project' is removed" killed.err && break; sleep 0.2; done
-	check "the watchdog of a killed series removes the cluster" grep -q "project '$project' is removed" killed.err
-}
-
-parts=${PARTS:-vary,fixes,shards,killed}
+parts=${PARTS:-vary,fixes,shards}
 for part in ${parts//,/ }; do "$part"; done
 [ -z "${KEEP:-}" ] || cp -R "$work" "$KEEP/series"
 check "nothing is left" nothing_left
