@@ -11,6 +11,7 @@
 #include "cli/output/live.h"
 #include "record/description_json.h"
 #include "record/reader.h"
+#include "report/folder.h"
 #include "report/picture/cluster_picture.h"
 #include "report/render/converter.h"
 #include "report/sections/cluster_tables.h"
@@ -239,6 +240,8 @@ int command_describe(const struct cli *cli, struct err *e)
 	enum lang lang;
 
 	if (cmd_describe_check_picture(cli, &lang, e) < 0)
+		return -1;
+	if (cli->n_args && folder_refuse_several(cli->args[0], e) < 0)
 		return -1;
 	if (cli->n_args && run_dir_exists(cli->args[0]))
 		return cli->value[OPTION_OUT] ? cmd_describe_draw_run(cli, lang, e)
