@@ -1,6 +1,6 @@
 #!/bin/bash
 # Each command that takes a run understands the folder of a series, hunt or sweep, and an unfinished one is never green.
-# shellcheck disable=SC2317 # check calls the functions
+# shellcheck disable=SC2317,SC2329 # check calls the functions
 # shellcheck source=tests/replay/lib/kept_lib.sh
 . "$(dirname "$0")/../lib/kept_lib.sh"
 

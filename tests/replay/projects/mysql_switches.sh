@@ -1,6 +1,6 @@
 #!/bin/bash
 # The script of MySQL and MariaDB knows a read-only server, whether its switches are numbers or words.
-# shellcheck disable=SC2317 # check and the script call the functions
+# shellcheck disable=SC2317,SC2329 # check and the script call the functions
 # shellcheck source=tests/replay/lib/kept_lib.sh
 . "$(dirname "$0")/../lib/kept_lib.sh"
 # shellcheck source=/dev/null

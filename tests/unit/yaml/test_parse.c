@@ -95,6 +95,7 @@ static const struct {
 	{"a: {default:}\n", "{a: {default: ~}}"},
 	{"a: {b:, c d :,e: 1}\n", "{a: {b: ~, c d: ~, e: 1}}"},
 	{"a: [heal:, b, c:]\n", "{a: [{heal: ~}, b, {c: ~}]}"},
+	{"a: [?, b :: c]\n:: d\n", "{a: [?, {b :: c}], :: d}"},
 	/* and what must stay beside it */
 	{"a: {\"b\":1, 'c' :2, \"d\":}\n", "{a: {b: 1, c: 2, d: ~}}"},
 	{"a: b:, :c ?d e:]\n:f: ?g # h:}\n", "{a: b:, :c ?d e:], :f: ?g}"},
