@@ -117,14 +117,27 @@ static int capture_notes_read(struct captured_files *files, const char *dir,
 	return rc;
 }
 
+static int captured_rows_map(struct mapped *m, const char *dir, const char *name,
+			     size_t row_bytes, struct err *e)
+{
+	if (captured_file_map(m, dir, name, e) < 0)
+		return -1;
+	if (mapped_check_zeros(m->bytes, m->len / row_bytes, row_bytes, 0, e) < 0)
+		return err_wrap(e, "%s/%s", dir, name);
+	return 0;
+}
+
 int captured_files_open(struct captured_files *files, const char *dir, struct err *e)
 {
 	*files = (struct captured_files){0};
 	if (capture_notes_read(files, dir, e) < 0 ||
-	    captured_file_map(&files->writes, dir, CAPTURE_WRITES_FILE, e) < 0 ||
-	    captured_file_map(&files->records, dir, CAPTURE_RECORDS_FILE, e) < 0)
+	    captured_rows_map(&files->writes, dir, CAPTURE_WRITES_FILE,
+			      CAPTURED_WRITE_BYTES, e) < 0 ||
+	    captured_rows_map(&files->records, dir, CAPTURE_RECORDS_FILE,
+			      CAPTURED_RECORD_BYTES, e) < 0)
 		return -1;
-	return captured_file_map(&files->stored, dir, CAPTURE_STORED_FILE, e);
+	return captured_rows_map(&files->stored, dir, CAPTURE_STORED_FILE,
+				 STORED_RECORD_BYTES, e);
 }
 
 void captured_files_close(struct captured_files *files)

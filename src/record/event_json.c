@@ -66,7 +66,7 @@ static char *fact_value_masked(UNUSED const char *name, const char *text)
 
 static const struct json_member file_length_rows[] = {
 	MEMBER(TEXT, struct file_length, file), MEMBER(INT64, struct file_length, length),
-	MEMBER_END};
+	MEMBER(TEXT, struct file_length, crc32c), MEMBER_END};
 static const struct json_layout file_length_layout = {sizeof(struct file_length),
 						      file_length_rows};
 

@@ -1,7 +1,7 @@
 /*
- * lengths.h - how long the files of a complete run are, as its last event lists them.
+ * lengths.h - the lengths and checksums of a complete run's files, as its last event lists them.
  *
- * A power failure or an interrupted copy can cut a file off at any line or row. The rest would look like a run
+ * A power failure or an interrupted copy can cut a file off, or leave zeros in it. It would then look like a run
  * with fewer outages, or with lost records.
  * Threads: no shared state. Fails: lengths_check(), with kind ERR_USAGE.
  */
@@ -11,10 +11,19 @@
 #include "base/err.h"
 #include "model/run/event.h"
 
-/* Lists a file unless it is a log: users may remove those. */
-void lengths_add(struct event *end, const char *file, size_t bytes, size_t lines);
+/* It has the list. Its own entry is about the lines before the list. */
+#define EVENTS_FILE "events.jsonl"
 
-/* Fails if a file in `dir` is shorter than the event says. Runs of earlier versions have no list. */
+struct file_sum {
+	size_t bytes, lines;
+	uint32_t crc;
+};
+
+/* Logs are not: users may remove them. */
+bool lengths_lists(const char *file);
+void lengths_add(struct event *end, const char *file, struct file_sum sum);
+
+/* Fails if a file in `dir` is not as the event says. Runs of earlier versions have no checksums, or no list. */
 int lengths_check(const struct event *end, const char *dir, struct err *e);
 
 #endif

@@ -81,7 +81,7 @@ bool mapped_json_line(const struct mapped *m, size_t *at, const char **out,
 	if (mapped_until(m, m->bytes[m->len - 1] == '\r' ? '\r' : '\n', at, out, out_len))
 		return true;
 	whole = json_loadb((const char *)m->bytes + *at, m->len - *at, 0, NULL);
-	if (!whole)
+	if (!whole && !memchr(m->bytes + *at, '\0', m->len - *at))
 		return false;
 	json_decref(whole);
 	*out = (const char *)m->bytes + *at;
@@ -90,9 +90,37 @@ bool mapped_json_line(const struct mapped *m, size_t *at, const char **out,
 	return true;
 }
 
+static bool mapped_is_space(char c)
+{
+	return c == ' ' || c == '\t' || c == '\r' || c == '\n';
+}
+
+void mapped_line_trim(const char **line, size_t *n)
+{
+	while (*n && mapped_is_space((*line)[*n - 1]))
+		--*n;
+	for (; *n && mapped_is_space(**line); --*n)
+		++*line;
+}
+
 bool mapped_line_is_blank(const char *line, size_t n)
 {
-	while (n && strchr(" \t\r\n", line[n - 1]))
-		n--;
+	mapped_line_trim(&line, &n);
 	return n == 0;
+}
+
+int mapped_check_zeros(const uint8_t *rows, size_t len, size_t row_bytes, size_t allowed,
+		       struct err *e)
+{
+	for (size_t i = 0; i < len; i++) {
+		const uint8_t *row = rows + i * row_bytes;
+
+		spill_step();
+		if (row[0] != 0 || memcmp(row, row + 1, row_bytes - 1) != 0)
+			continue;
+		if (allowed-- == 0)
+			return err_set(e, CODE_RUN_DAMAGED,
+				       "row %zu is damaged: it has only zeros", i);
+	}
+	return 0;
 }

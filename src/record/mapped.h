@@ -22,10 +22,16 @@ void mapped_release(struct mapped *m);
  * no complete line. An incomplete one may be left. */
 bool mapped_line(const struct mapped *m, size_t *at, const char **out, size_t *out_len);
 /* The same, however an editor saved the file: if it ends with a carriage return, so do its lines;
- * and the last line needs no end if it is a whole JSON object. */
+ * and the last line needs no end if it is a whole JSON object. Nor if it has zeros, which a kill does not leave. */
 bool mapped_json_line(const struct mapped *m, size_t *at, const char **out,
 		      size_t *out_len);
 /* Editors may add empty lines to a file. */
 bool mapped_line_is_blank(const char *line, size_t n);
+/* Takes the spaces and line ends from both of its ends. */
+void mapped_line_trim(const char **line, size_t *n);
+
+/* Fails if more than `allowed` rows have only zeros, as after a power failure. */
+int mapped_check_zeros(const uint8_t *rows, size_t len, size_t row_bytes, size_t allowed,
+		       struct err *e);
 
 #endif

@@ -3,6 +3,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/spill.h"
+#include "base/str.h"
 #include "model/run/ledger.h"
 #include "record/description_json.h"
 #include "record/event_json.h"
@@ -22,7 +23,7 @@ enum { MAX_HEADER_BYTES = 64 * 1024 * 1024 };
 /* If events have equal times, those of the first streams come first, so that a cause is before
  * its observation. */
 static const char *const event_streams[] = {
-	"events.jsonl",    "engine.jsonl",  "observer.jsonl",
+	EVENTS_FILE,       "engine.jsonl",  "observer.jsonl",
 	"load.jsonl",      "watched.jsonl", "health.jsonl",
 	"user-data.jsonl", "connect.jsonl", "instrument.jsonl"};
 
@@ -33,6 +34,25 @@ bool run_dir_exists(const char *dir)
 
 	free(path);
 	return exists;
+}
+
+bool run_dir_needs(const char *path)
+{
+	static const char *const folders[] = {"load", "settle", "capture", "logs"};
+	const char *name = path_last(path);
+	char *given = path_dir(path), *folder = realpath(given, NULL);
+	char *above = folder ? path_dir(folder) : NULL;
+	bool is_needed = folder && run_dir_exists(folder) &&
+			 (str_is(name, "run.json") || str_is(name, "kchaos.log") ||
+			  str_ends(name, ".jsonl") || str_ends(name, ".yaml"));
+
+	for (size_t i = 0; folder && i < ARRAY_LEN(folders); i++)
+		is_needed |= str_is(path_last(folder), folders[i]) &&
+			     run_dir_exists(above);
+	free(above);
+	free(folder);
+	free(given);
+	return is_needed;
 }
 
 int run_read_header(struct run_header *h, const char *dir, struct err *e)
@@ -179,11 +199,13 @@ static bool ledger_row_is_valid(enum ledger_kind kind, struct row_order *o,
 static int check_rows(const struct ledger *l, struct err *e)
 {
 	struct row_order order = {.to_ns = -SPAN_MOST};
+	/* the first record of the first partition, or that partition if it is empty */
+	size_t zero_rows = l->kind == LEDGER_READBACK || l->kind == LEDGER_ORDER;
 
 	for (size_t i = 0; i < l->len; i++)
 		if (!ledger_row_is_valid(l->kind, &order, ledger_row(l, i)))
 			return err_set(e, CODE_RUN_DAMAGED, "row %zu is damaged", i);
-	return 0;
+	return mapped_check_zeros(l->rows, l->len, l->row_bytes, zero_rows, e);
 }
 
 static int map_rows(struct ledger *l, const char *path, struct err *e)
@@ -470,6 +492,42 @@ static int run_read_snapshots(struct run *run, struct err *e)
 	if (rc == 0)
 		rc = run_read_lines(run, name, &m, run_add_snapshot_line, e);
 	mapped_release(&m);
+	return rc;
+}
+
+static bool run_has_begun_readback(const struct run *run)
+{
+	for (size_t i = 0; i < run->timeline.len; i++)
+		if (run->timeline.at[i].kind == EVENT_RUN &&
+		    str_is(run->timeline.at[i].text, "drained"))
+			return true;
+	return false;
+}
+
+static bool run_has_readback_rows(const struct run *run)
+{
+	for (size_t i = 0; i < run->n_ledgers; i++)
+		if (run->ledgers[i].kind != LEDGER_ARRIVED &&
+		    ledger_is_readback(run->ledgers[i].kind) && run->ledgers[i].len > 0)
+			return true;
+	return false;
+}
+
+/* A run creates the file before run.json, and writes it out before it reads records back. */
+int run_check_events(const struct run *run, struct err *e)
+{
+	char *path = path_join(run->dir, EVENTS_FILE);
+	int rc = 0;
+
+	if (!file_exists(path))
+		rc = err_set(e, CODE_RUN_DAMAGED, "'%s' is missing", path);
+	else if (!run->ended && run_has_readback_rows(run) &&
+		 !run_has_begun_readback(run))
+		rc = err_set(
+			e, CODE_RUN_DAMAGED,
+			"'%s' is cut off: it ends before the verification that settle/ has",
+			path);
+	free(path);
 	return rc;
 }
 

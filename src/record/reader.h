@@ -3,8 +3,8 @@
  *
  * A run that was killed is readable: an incomplete last line or row is skipped and counted, and a
  * missing stream counts as empty. Errors, all with kind ERR_USAGE: a newer format, an invalid
- * header, an invalid complete line (the text has file and line number), a file of a complete run
- * that is shorter than it was written.
+ * header, an invalid complete line (the text has file and line number), zeroed parts,
+ * a file of a complete run that is not as it was written.
  * Owner: the caller of run_open(). The data is const afterwards.
  */
 #ifndef RECORD_READER_H
@@ -74,12 +74,17 @@ struct run {
 };
 
 bool run_dir_exists(const char *dir); /* Is it the directory of a run? */
+/* Is it the place of a recorded file in one, whether or not this run has that file? Reports are not. */
+bool run_dir_needs(const char *path);
 
 /* Reads only run.json. The caller releases the header. */
 int run_read_header(struct run_header *h, const char *dir, struct err *e);
 
 int run_open(struct run *run, const char *dir, struct err *e);
 void run_close(struct run *run);
+
+/* For a verdict: fails if events.jsonl is missing or has lost its end. Faults would look like the cluster's own failures. */
+int run_check_events(const struct run *run, struct err *e);
 
 /* Returns the log lines of all nodes from from_ns to to_ns, both included, sorted by time. Lines
  * with equal times keep the order of their log, and then of the topology. The caller calls

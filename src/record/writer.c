@@ -1,8 +1,10 @@
 #include "record/writer.h"
 
+#include "base/crc32c.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/secret.h"
+#include "base/str.h"
 #include "base/strbuf.h"
 #include "record/captured_files.h"
 #include "record/description_json.h"
@@ -33,11 +35,13 @@ struct stream {
 	struct stream *next; /* const after it was added to the record's list */
 	char *name;          /* path in the run directory */
 	int fd;
-	pthread_mutex_t lock; /* for `fresh`, `kept` and the two counts */
+	pthread_mutex_t lock; /* for `fresh`, `kept`, `entries` and `is_sealed` */
 	struct strbuf fresh, kept;
-	size_t bytes, entries; /* added so far; an entry is a line or a row */
-	pthread_mutex_t io;    /* for `going` and `fd`; locked before `lock` */
+	size_t entries;     /* added so far; an entry is a line or a row */
+	bool is_sealed;     /* the run's last event has its length, so it takes no more */
+	pthread_mutex_t io; /* for `going`, `fd` and `sum`; locked before `lock` */
 	struct strbuf going;
+	struct file_sum sum; /* of what was written out */
 };
 
 struct record {
@@ -114,7 +118,10 @@ static void stream_write_out(struct stream *s)
 	swap = s->going;
 	s->going = s->fresh;
 	s->fresh = swap;
+	s->sum.lines = s->entries;
 	record_mutex_unlock(&s->lock);
+	s->sum.bytes += s->going.len;
+	s->sum.crc = crc32c(s->sum.crc, s->going.buf, s->going.len);
 	if (s->going.len > 0 && !record_failed(s->record, &(struct err){0}) &&
 	    !file_write_all(s->fd, s->going.buf, s->going.len))
 		record_set_failure(s->record, s->name, errno);
@@ -127,9 +134,10 @@ static void stream_add(struct stream *s, const void *bytes, size_t n)
 	bool is_much;
 
 	record_mutex_lock(&s->lock);
-	strbuf_add(&s->fresh, bytes, n);
-	s->bytes += n;
-	s->entries++;
+	if (!s->is_sealed) {
+		strbuf_add(&s->fresh, bytes, n);
+		s->entries++;
+	}
 	is_much = s->fresh.len >= WRITE_OUT_BYTES;
 	record_mutex_unlock(&s->lock);
 	if (is_much)
@@ -250,6 +258,8 @@ struct stream *record_stream(struct record *r, const char *name, struct err *e)
 
 	if (!path)
 		return NULL;
+	if (str_starts(name, "settle/"))
+		record_flush(r); /* see run_check_events() */
 	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, 0644);
 	if (fd < 0) {
 		err_set_errno(e, CODE_RUN_WRITE, "cannot create '%s'", path);
@@ -285,12 +295,17 @@ void stream_event(struct stream *s, const struct event *ev)
 void stream_list_others(struct stream *events, struct event *end)
 {
 	for (struct stream *s = record_newest_stream(events->record); s; s = s->next) {
+		bool is_listed = lengths_lists(s->name);
+
 		record_mutex_lock(&s->lock);
-		if (s != events)
-			lengths_add(end, s->name, s->bytes, s->entries);
+		s->is_sealed = is_listed && s != events;
 		record_mutex_unlock(&s->lock);
+		stream_write_out(s);
+		record_mutex_lock(&s->io);
+		if (is_listed)
+			lengths_add(end, s->name, s->sum);
+		record_mutex_unlock(&s->io);
 	}
-	record_flush(events->record);
 }
 
 void stream_description(struct stream *s, const struct description *d)

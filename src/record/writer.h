@@ -54,7 +54,8 @@ int record_file(struct record *r, const char *name, const void *bytes, size_t n,
 struct stream *record_stream(struct record *r, const char *name, struct err *e);
 
 void stream_event(struct stream *s, const struct event *ev);
-/* Writes all other streams out, and adds their lengths to the event (lengths.h). */
+/* Writes all streams out, and lists them in the event (lengths.h), which must be the next and last of `events`. The other
+ * listed streams take no more: a client that hangs in closing may still add rows. */
 void stream_list_others(struct stream *events, struct event *end);
 void stream_description(struct stream *s, const struct description *d);
 void stream_produced(struct stream *s, const struct produced *row); /* also requests */

@@ -9,6 +9,8 @@
 
 static int work_out(struct loaded_run *t, unsigned rigour, struct err *e)
 {
+	if (run_check_events(&t->run, e) < 0)
+		return -1;
 	run_add_compose_settings(&t->run);
 	t->tables = t->run.snapshots;
 	t->n_tables = t->run.n_snapshots;

@@ -39,8 +39,10 @@ void event_release(struct event *ev)
 	free(ev->voters);
 	free(ev->offsets);
 	free(ev->clients);
-	for (size_t i = 0; i < ev->n_files; i++)
+	for (size_t i = 0; i < ev->n_files; i++) {
 		free(ev->files[i].file);
+		free(ev->files[i].crc32c);
+	}
 	free(ev->files);
 	effect_release(&ev->effect);
 	fact_release(&ev->fact);
@@ -69,8 +71,9 @@ void event_copy(struct event *to, const struct event *from)
 	to->clients = xstrdup_or_null(from->clients);
 	to->files = from->n_files ? xcalloc(from->n_files, sizeof(*from->files)) : NULL;
 	for (size_t i = 0; i < from->n_files; i++)
-		to->files[i] = (struct file_length){xstrdup_or_null(from->files[i].file),
-						    from->files[i].length};
+		to->files[i] = (struct file_length){
+			xstrdup_or_null(from->files[i].file), from->files[i].length,
+			xstrdup_or_null(from->files[i].crc32c)};
 	to->fact = fact_copy(&from->fact);
 	to->effect = (struct effect){0};
 	effect_merge(&to->effect, &from->effect);

@@ -121,6 +121,7 @@ struct partition_offset {
 struct file_length {
 	char *file; /* path in the run directory */
 	int64_t length;
+	char *crc32c; /* in 8 hexadecimal digits; NULL: an earlier version wrote the run */
 };
 
 /* One struct for all kinds. Each uses the members that its row in EVENT_KINDS names; the others

@@ -33,4 +33,16 @@ mv "$work/minority" "$work/moved"
 "$KCHAOS" analyse -q "$work/moved" >"$work/again"
 check "analyse works from the directory alone" test $? = 0
 check "and gives the same results byte for byte" cmp "$work/first.json" "$work/moved/results.json"
+is_refused_once_changed() { # FILE : its first time or offset
+	rm -rf "$work/changed" && cp -R "$work/moved" "$work/changed" || return
+	if [[ $1 == *.jsonl ]]; then
+		sed -i '1s/^{"t":\(-\?\)[0-9]*/{"t":\17/' "$work/changed/$1"
+	else
+		printf '\377\1' | dd of="$work/changed/$1" bs=1 seek=16 conv=notrunc status=none
+	fi
+	grep -q "$1 has changed.*K806" <("$KCHAOS" analyse -q "$work/changed" 2>&1)
+}
+for file in events.jsonl observer.jsonl settle/found; do
+	live check "a changed $file is refused by its checksum" is_refused_once_changed $file
+done
 mv "$work/moved" "$work/minority"

@@ -35,6 +35,7 @@ check "several short reports are told apart" gives 0 out '^runs/c$' report runs/
 check "markdown is md" gives 0 out '^# ' report --format markdown
 started cut 1700000400
 sed -i '6,$d' runs/cut/events.jsonl
+rm -r runs/cut/settle
 check "an incomplete run does not give way to an older PASS" gives 4 err 'latest run: runs/cut$' analyse
 rm runs/cut/run.json
 check "nor does one that cannot be read" gives 2 err "'runs/cut' may be the latest run" analyse

@@ -70,6 +70,8 @@ def replace(path, text):
 def judge_edited(original, draw):
     header = json.loads((original / "run.json").read_bytes())
     events = [json.loads(line) for line in (original / "events.jsonl").read_bytes().splitlines()]
+    for event in events:
+        event.pop("files", None)  # or the edit would count as damage
     phases = header["plan"]["phases"]
     notes = [add_note(phases, events, draw, is_early) for is_early in (True, False)]
     rename(phases, events, draw)

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import drawn
 import kept
+from edits import Edited
 
 SECOND = 10**9
 OF_CONTROLLERS = ("claim", "belief")
@@ -59,6 +60,7 @@ def verdicts(results):
 def analyse(run, seen):
     with tempfile.TemporaryDirectory(dir=kept.cache()) as scratch:
         copy = shutil.copytree(run, Path(scratch, run.name), copy_function=os.link)
+        Edited(copy)  # without the list of its files
         (copy / "observer.jsonl").unlink()
         (copy / "observer.jsonl").write_text("".join((e.line if isinstance(e, Event) else json.dumps(e)) + "\n" for e in seen), encoding="utf-8")
         return json.loads(subprocess.check_output([kept.PROGRAM, "report", "--format", "json", copy]))

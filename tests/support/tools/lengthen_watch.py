@@ -63,6 +63,7 @@ def main(run: Path, seconds: int) -> None:
     end = max(e["t"] for e in events if e["event"] == "phase")
     ends = [e["end"] for e in events if e["event"] == "settled"]
     for event in events:
+        event.pop("files", None)  # or the added rows would count as damage
         if event["t"] >= end:
             event["t"] += seconds * SECOND
         if event["event"] == "settled":

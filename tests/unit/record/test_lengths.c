@@ -3,6 +3,7 @@
 #include "record_kit.h"
 #include "unit.h"
 
+#include <fcntl.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -23,8 +24,10 @@ static struct kit complete_run(void)
 		stream_produced(rows, &(struct produced){.seq = i, .offset = -1});
 		stream_log_line(log, 1, false, "started");
 	}
+	stream_event(events, &gap);
 	end.text = xstrdup("end");
 	stream_list_others(events, &end);
+	stream_produced(rows, &(struct produced){.seq = 2, .offset = -1}); /* too late */
 	event_copy(&copy, &end);
 	event_release(&end);
 	stream_event(events, &copy);
@@ -87,14 +90,44 @@ static const struct {
 	{"load/checkout-0.produced", 16 + PRODUCED_BYTES,
 	 "load/checkout-0.produced is cut off: it has 60 of the 104 bytes"},
 	{"load/checkout-0.produced", REMOVED, "load/checkout-0.produced is missing"},
+	{"load/checkout-0.produced", 16 + 3 * PRODUCED_BYTES,
+	 "load/checkout-0.produced is too long: it has 148 instead of the 104 bytes"},
+	{"observer.jsonl", 2 * sizeof(GAP_LINE) + 9, "observer.jsonl is too long"},
 };
 
-LOOP_TEST(a_complete_run_with_a_shorter_file_is_refused, ARRAY_LEN(cuts))
+LOOP_TEST(a_complete_run_with_a_file_of_another_length_is_refused, ARRAY_LEN(cuts))
 {
 	struct kit k = complete_run();
 
 	cut(&k, cuts[_i].file, cuts[_i].keep);
 	assert_refused(&k, cuts[_i].message);
+}
+
+static void overwrite(const struct kit *k, const char *file, off_t at, char byte)
+{
+	char *path = path_join(k->dir, file);
+	int fd = open(path, O_WRONLY | O_CLOEXEC);
+
+	ck_assert_int_eq(pwrite(fd, &byte, 1, at), 1);
+	ck_assert_int_eq(close(fd), 0);
+	free(path);
+}
+
+/* In a time, so that the line or row stays valid. */
+static const struct {
+	const char *file;
+	off_t at;
+} changes[] = {
+	{"events.jsonl", 5}, {"observer.jsonl", 5}, {"load/checkout-0.produced", 16}};
+
+LOOP_TEST(a_changed_byte_is_refused, ARRAY_LEN(changes))
+{
+	struct kit k = complete_run();
+	char *message = xasprintf("%s has changed", changes[_i].file);
+
+	overwrite(&k, changes[_i].file, changes[_i].at, '2');
+	assert_refused(&k, message);
+	free(message);
 }
 
 TEST(empty_lines_do_not_replace_lost_ones)

@@ -529,7 +529,7 @@ TEST(no_event_is_written_without_the_rows_before_it)
 
 	limit_files(512);
 	for (int i = 0; i < 100; i++)
-		stream_readback_record(rows, &(struct readback_record){0});
+		stream_readback_record(rows, &(struct readback_record){.offset = i});
 	stream_event(events, &ev);
 	record_flush(k.record);
 	limit_files(1 << 20);
