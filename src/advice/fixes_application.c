@@ -3,6 +3,7 @@
 
 #include "advice/libraries.h"
 #include "analyse/application/connectors.h"
+#include "base/http_target.h"
 #include "model/run/client_habits.h"
 
 /* ---- conditions ---- */
@@ -197,6 +198,17 @@ static struct message say_connector_retries(const struct fix_case *c)
 		       c->problem->failure->status.retries);
 }
 
+static struct message say_restart_tasks(const struct fix_case *c)
+{
+	struct strbuf name = STRBUF_INIT;
+	struct message m;
+
+	http_add_encoded(&name, c->name);
+	m = MESSAGE(APP_CHANGE_TASK, strbuf_text(&name));
+	strbuf_release(&name);
+	return m;
+}
+
 /* ---- words ---- */
 
 /* KafkaJS sends a record without a key again to another partition, with the old sequence number. And it gives the
@@ -348,7 +360,7 @@ static const struct fix_row application_fix_rows[] = {
 	{"flush-on-sigterm", ANY_PROBLEM, RANK_DECIDES, {if_only_in_deployment, if_of_writer}, {if_task}, SAYS(DEPLOY_FIX_WRITER)},
 	{"finish-on-sigterm", ANY_PROBLEM, RANK_DECIDES, {if_only_in_deployment}, {if_of_writer, if_task}, SAYS(DEPLOY_FIX_READER)},
 
-	{"restart-tasks", PROBLEM(NEVER_BACK), RANK_SHARES, {if_task_has_died}, SAYS(APP_CHANGE_TASK)},
+	{"restart-tasks", PROBLEM(NEVER_BACK), RANK_SHARES, {if_task_has_died}, .say = say_restart_tasks},
 	{"new-client", PROBLEM(NEVER_BACK), RANK_SHARES, {if_keeps_failing}, {if_task}, SAYS(APP_CHANGE_NEW_CLIENT)},
 	{"handle-own-error", PROBLEM(CRASH), RANK_SHARES, {if_outside_kafka, if_reader}, SAYS(APP_CHANGE_OWN_ERROR)},
 	{"handle-this-error", PROBLEM(CRASH), RANK_SHARES, {if_outside_kafka}, {if_reader}, SAYS(APP_CHANGE_THIS_ERROR)},

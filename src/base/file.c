@@ -52,15 +52,18 @@ bool file_write_all(int fd, const char *bytes, size_t n)
 	return true;
 }
 
+/* The temporary file has a name that no file of the user has, and the permissions of the one that it replaces. */
 int file_write_atomic(const char *path, const void *bytes, size_t n, struct err *e)
 {
-	char *tmp = xasprintf("%s.tmp", path);
-	int fd = open(tmp, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
+	char *tmp = xasprintf("%s.kchaos-%ld", path, (long)getpid());
+	struct stat old;
+	mode_t mode = stat(path, &old) == 0 ? old.st_mode & 0777 : 0644;
+	int fd = open(tmp, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, mode);
 	int rc = -1;
 	bool ok;
 
 	if (fd < 0) {
-		err_set_errno(e, CODE_FILE_WRITE, "cannot create '%s'", tmp);
+		err_set_errno(e, CODE_FILE_WRITE, "cannot create '%s'", path);
 		goto out;
 	}
 	ok = file_write_all(fd, bytes, n) && fsync(fd) == 0;
@@ -139,6 +142,16 @@ char *path_join(const char *dir, const char *name)
 	if (name[0] == '/' || dir[0] == '\0')
 		return xstrdup(name);
 	return xasprintf("%s/%s", dir, name);
+}
+
+char *path_of_state(void)
+{
+	const char *state = environment_get("XDG_STATE_HOME"),
+		   *home = environment_get("HOME");
+
+	if (state && *state == '/')
+		return xasprintf("%s/kchaos", state);
+	return home && *home ? xasprintf("%s/.local/state/kchaos", home) : NULL;
 }
 
 char *path_trimmed(const char *path)

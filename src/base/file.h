@@ -29,6 +29,9 @@ char *path_join(const char *dir, const char *name);
 /* The way from a folder to a path, such as "../shop/data", or ".". The path need not exist. Caller frees. */
 char *path_from_folder(const char *dir, const char *path);
 
+/* $XDG_STATE_HOME/kchaos, or ~/.local/state/kchaos. NULL: neither variable is set. Caller frees. */
+char *path_of_state(void);
+
 /* A copy without slashes at its end ("/" stays). Caller frees. */
 char *path_trimmed(const char *path);
 

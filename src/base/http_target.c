@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 
+#include <ctype.h>
 #include <curl/curl.h>
 #include <netdb.h>
 #include <strings.h>
@@ -107,4 +108,13 @@ bool http_host_is_known(const char *host)
 	if (rc == 0)
 		freeaddrinfo(found);
 	return rc != EAI_NONAME;
+}
+
+void http_add_encoded(struct strbuf *out, const char *text)
+{
+	for (; *text; text++)
+		if (isalnum((unsigned char)*text) || strchr("-._", *text))
+			strbuf_addch(out, *text);
+		else
+			strbuf_addf(out, "%%%02X", (unsigned)(unsigned char)*text);
 }

@@ -8,7 +8,7 @@
 #ifndef BASE_HTTP_TARGET_H
 #define BASE_HTTP_TARGET_H
 
-#include "base/base.h"
+#include "base/strbuf.h"
 
 /* Host and port of the URL. */
 struct http_target {
@@ -24,6 +24,9 @@ bool http_host_is_address(const char *host);
 
 /* Can this machine resolve the name? May send a DNS request. */
 bool http_host_is_known(const char *host);
+
+/* Appends a name as one part of a URL's path, or as a value of a form: "a/b" is "a%2Fb". */
+void http_add_encoded(struct strbuf *out, const char *text);
 
 struct http_statuses {
 	int first, last;

@@ -1,7 +1,6 @@
 #include "base/layout.h"
 
 #include "base/mem.h"
-#include "base/utf8.h"
 
 #include <inttypes.h>
 
@@ -130,34 +129,11 @@ void layout_wrap(struct strbuf *out, const char *text, size_t at, size_t indent,
 	strbuf_addch(out, '\n');
 }
 
-/* Bytes of the control character at `p`, 0: it is none. The C1 ones take two in UTF-8. */
-static size_t control_len(const char *p)
-{
-	const unsigned char *c = (const unsigned char *)p;
-
-	if ((*c < ' ' && *c != '\n') || *c == 0x7f)
-		return 1;
-	return c[0] == 0xc2 && c[1] >= 0x80 && c[1] <= 0x9f ? 2 : 0;
-}
-
 void layout_end_line(struct strbuf *out)
 {
 	while (out->len && out->buf[out->len - 1] == ' ')
 		out->buf[--out->len] = '\0';
 	strbuf_addch(out, '\n');
-}
-
-void layout_clean(struct strbuf *text, size_t from)
-{
-	char *p = text->len ? text->buf + from : NULL;
-
-	while (p && *p) {
-		size_t colour = colour_escape_length(p), control = control_len(p);
-
-		if (!colour && control)
-			memset(p, '?', control);
-		p += colour ? colour : 1;
-	}
 }
 
 void table_add(struct table *t, const char *fmt, ...)

@@ -8,12 +8,13 @@
 #define BASE_LAYOUT_H
 
 #include "base/strbuf.h"
+#include "base/utf8.h"
 
-#define RED    "\033[31m"
-#define GREEN  "\033[32m"
-#define YELLOW "\033[33m"
-#define BOLD   "\033[1m"
-#define PLAIN  "\033[0m"
+#define RED    OWN_ESCAPE "[31m"
+#define GREEN  OWN_ESCAPE "[32m"
+#define YELLOW OWN_ESCAPE "[33m"
+#define BOLD   OWN_ESCAPE "[1m"
+#define PLAIN  OWN_ESCAPE "[0m"
 
 /* Columns `text` takes on a terminal. */
 size_t layout_width(const char *text);
@@ -38,10 +39,6 @@ size_t layout_columns(int columns);
 
 /* Removes blanks at the end, and appends a line end. */
 void layout_end_line(struct strbuf *out);
-
-/* What a terminal would obey, from byte `from` on, becomes '?'. Line ends and colours stay: nodes'
- * and engines' own words are in the text. */
-void layout_clean(struct strbuf *text, size_t from);
 
 /* Cells row by row. The last column is never padded; it wraps where it is aligned left. */
 struct table {

@@ -1,5 +1,6 @@
 #include "base/log.h"
 
+#include "base/inert.h"
 #include "base/secret.h"
 #include "base/strbuf.h"
 
@@ -69,6 +70,18 @@ static void to_terminal(enum log_level level, const char *actor, const char *tex
 	strbuf_release(&line);
 }
 
+static void to_file(enum log_level level, const char *actor, const char *text)
+{
+	struct strbuf line = STRBUF_INIT;
+
+	strbuf_addf(&line, "%+.3fs %-5s %s %s\n", ns_to_s(clock_now(&logger.clock)),
+		    level_names[level], actor, text);
+	inert_make(&line);
+	(void)fputs(strbuf_text(&line), logger.file);
+	(void)fflush(logger.file); /* a log that is lost in a crash is no log */
+	strbuf_release(&line);
+}
+
 static void log_write_line(enum log_level level, const char *actor,
 			   const struct strbuf *line)
 {
@@ -77,12 +90,8 @@ static void log_write_line(enum log_level level, const char *actor,
 	pthread_mutex_lock(&logger.lock);
 	if (level <= logger.level)
 		to_terminal(level, actor, text);
-	if (logger.file) {
-		(void)fprintf(logger.file, "%+.3fs %-5s %s %s\n",
-			      ns_to_s(clock_now(&logger.clock)), level_names[level],
-			      actor, text);
-		(void)fflush(logger.file); /* a log that is lost in a crash is no log */
-	}
+	if (logger.file)
+		to_file(level, actor, text);
 	pthread_mutex_unlock(&logger.lock);
 	free(text);
 }

@@ -14,6 +14,13 @@
 #include <pthread.h>
 #include <signal.h>
 #include <spawn.h>
+#include <sys/types.h>
+
+/* ---- streams ---- */
+
+/* A stream that gives all that is written to it to `take`, which returns `n`. NULL: no memory. */
+typedef ssize_t os_take_fn(void *arg, const char *bytes, size_t n);
+FILE *os_stream_to(os_take_fn *take, void *arg);
 
 /* ---- files that programs which are started do not get ---- */
 

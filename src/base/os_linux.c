@@ -532,3 +532,8 @@ void os_find_holders(pid_t session, struct os_connection *all, size_t len)
 	if (processes)
 		(void)closedir(processes); /* read only */
 }
+
+FILE *os_stream_to(os_take_fn *take, void *arg)
+{
+	return fopencookie(arg, "w", (cookie_io_functions_t){.write = take});
+}

@@ -1,4 +1,5 @@
 /* macOS, and any system with POSIX: missing data is reported as unknown, and other omissions cost little. */
+#define _GNU_SOURCE /* NOLINT(bugprone-reserved-identifier): for fopencookie() */
 #include "base/os.h"
 
 #include "base/file.h"
@@ -359,3 +360,29 @@ bool os_signal_session(pid_t session, int signal)
 }
 
 const char os_kill_session_script[] = "kill -s KILL -- \"-$session\"";
+
+#ifdef __APPLE__
+struct stream_taker {
+	os_take_fn *take;
+	void *arg;
+};
+
+static int stream_take(void *taker, const char *bytes, int n)
+{
+	const struct stream_taker *t = taker;
+
+	return (int)t->take(t->arg, bytes, (size_t)n);
+}
+
+FILE *os_stream_to(os_take_fn *take, void *arg)
+{
+	struct stream_taker taker = {take, arg};
+
+	return fwopen(xmemdup(&taker, sizeof(taker)), stream_take);
+}
+#else
+FILE *os_stream_to(os_take_fn *take, void *arg)
+{
+	return fopencookie(arg, "w", (cookie_io_functions_t){.write = take});
+}
+#endif

@@ -61,6 +61,18 @@ size_t utf8_mark_length(const char *p, size_t n)
 	return n >= 3 && memcmp(p, "\xEF\xBB\xBF", 3) == 0 ? 3 : 0;
 }
 
+bool utf8_is_cut(const char *p, size_t n)
+{
+	uint32_t ignored;
+
+	if (n >= utf8_lead_length((unsigned char)p[0], &ignored))
+		return false;
+	for (size_t i = 1; i < n; i++)
+		if (((unsigned char)p[i] & 0xC0U) != 0x80U)
+			return false;
+	return true;
+}
+
 bool utf8_is_valid(const char *p, size_t n)
 {
 	uint32_t c = 0;
@@ -126,6 +138,8 @@ unsigned utf8_width(uint32_t c)
 		{0xFFE0, 0xFFE6},   {0x1F300, 0x1F64F}, {0x1F680, 0x1F6FF},
 		{0x1F900, 0x1F9FF}, {0x20000, 0x3FFFD}};
 
+	if (c >= 0x7F && utf8_steers(c))
+		return 6;
 	if (c < 0x300)
 		return 1;
 	if (in_ranges(c, none, ARRAY_LEN(none)))
@@ -136,6 +150,13 @@ unsigned utf8_width(uint32_t c)
 bool utf8_is_odd_space(uint32_t c)
 {
 	return c == 0xA0 || (c >= 0x2000 && c <= 0x200A) || c == 0x202F || c == 0x3000;
+}
+
+bool utf8_steers(uint32_t c)
+{
+	if (c < 0x7F)
+		return c < ' ' && c != '\t' && c != '\n';
+	return c <= 0x9F || (c >= 0x2028 && c <= 0x202E) || (c >= 0x2066 && c <= 0x2069);
 }
 
 bool utf8_is_harmful(uint32_t c)
@@ -179,12 +200,29 @@ void utf8_add_escaped(struct strbuf *out, const char *text, size_t max_chars)
 	}
 }
 
+/* grep follows each colour with "ESC [ K", and `tput sgr0` begins with "ESC ( B". */
 size_t colour_escape_length(const char *p)
 {
 	size_t n = 2;
 
-	if (p[0] != '\033' || p[1] != '[')
+	if (p[0] != '\033' && p[0] != *OWN_ESCAPE)
 		return 0;
-	n += strspn(p + n, "0123456789;");
-	return p[n] == 'm' ? n + 1 : 0;
+	if (p[1] != '[')
+		return p[1] == '(' && p[2] == 'B' ? 3 : 0;
+	n += strspn(p + n, "0123456789;:");
+	return p[n] == 'm' || p[n] == 'K' ? n + 1 : 0;
+}
+
+char *text_without_colours(const char *text)
+{
+	struct strbuf plain = STRBUF_INIT;
+
+	while (*text) {
+		size_t colour = colour_escape_length(text);
+
+		if (!colour)
+			strbuf_addch(&plain, *text);
+		text += colour ? colour : 1;
+	}
+	return strbuf_detach(&plain);
 }

@@ -1,5 +1,6 @@
 #include "connect/connect_watch.h"
 
+#include "base/http_target.h"
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/utf8.h"
@@ -8,7 +9,6 @@
 #include "load/drivers/request_service.h"
 #include "model/kafka/log_cause.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <pthread.h>
 
@@ -94,11 +94,7 @@ static char *worker_get_config(struct connect_watch *w, struct connect_worker *w
 	const struct strbuf *content;
 
 	strbuf_addf(&path, "/%s/", collection);
-	for (const unsigned char *c = (const unsigned char *)name; *c; c++)
-		if (*c < 0x80 && isalnum(*c))
-			strbuf_addch(&path, (char)*c);
-		else
-			strbuf_addf(&path, "%%%02X", *c);
+	http_add_encoded(&path, name);
 	strbuf_addstr(&path, "/config");
 	content = worker_get(w, worker, strbuf_text(&path));
 	strbuf_release(&path);

@@ -4,6 +4,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/secret.h"
+#include "base/utf8.h"
 #include "model/cluster/command_environment.h"
 
 #include <ctype.h>
@@ -112,9 +113,18 @@ int host_run_maintenance(const struct host_job *job, const atomic_bool *interrup
 			    out_exit_code, e);
 }
 
+/* A colour within a secret would hide it from the mask. Caller frees. */
+static char *host_shown_output(const char *output)
+{
+	char *plain = text_without_colours(output), *masked = secret_mask_output(plain);
+
+	free(plain);
+	return masked;
+}
+
 void host_tail(struct strbuf *to, const char *output)
 {
-	char *text = secret_mask_output(output);
+	char *text = host_shown_output(output);
 	size_t len = strlen(text), from;
 
 	while (len > 0 && isspace((unsigned char)text[len - 1]))
@@ -136,7 +146,7 @@ void host_tail(struct strbuf *to, const char *output)
 
 char *host_last_lines(const char *output)
 {
-	char *text = secret_mask_output(output);
+	char *text = host_shown_output(output);
 	size_t end = strlen(text), from, lines = 1;
 	struct strbuf last = STRBUF_INIT;
 

@@ -1,5 +1,6 @@
 #include "fault/journal.h"
 
+#include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -67,20 +68,16 @@ static void add_file_name(struct strbuf *b, const char *name)
 
 char *journal_path(const char *engine_id, const char *project, struct err *e)
 {
-	const char *state = environment_get("XDG_STATE_HOME"),
-		   *home = environment_get("HOME");
+	char *state = path_of_state();
 	struct strbuf b = STRBUF_INIT;
 
-	if (state && *state == '/')
-		strbuf_addstr(&b, state);
-	else if (home && *home)
-		strbuf_addf(&b, "%s/.local/state", home);
-	else {
+	if (!state) {
 		err_set(e, CODE_JOURNAL_FILE,
 			"no directory for the undo journal: neither XDG_STATE_HOME nor HOME is set");
 		return NULL;
 	}
-	strbuf_addstr(&b, "/kchaos/");
+	strbuf_addf(&b, "%s/", state);
+	free(state);
 	add_file_name(&b, engine_id);
 	strbuf_addch(&b, '/');
 	add_file_name(&b, project);

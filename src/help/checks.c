@@ -14,7 +14,6 @@ static const char *check_label(const struct checkup_line *k)
 void checks_text(const struct checkup *c, int width, struct strbuf *out)
 {
 	struct table table = {.align = "lll"};
-	size_t from = out->len;
 
 	for (size_t i = 0; i < c->len; i++) {
 		const struct checkup_line *k = &c->at[i];
@@ -27,7 +26,6 @@ void checks_text(const struct checkup *c, int width, struct strbuf *out)
 			  k->mend ? "; fix: " : "", k->mend ? k->mend : "");
 	}
 	table_print(&table, 0, (size_t)width, out);
-	layout_clean(out, from); /* an engine's own words are in it */
 }
 
 static json_t *check_state_json(UNUSED const void *context, const void *state)

@@ -34,7 +34,6 @@ void explain_known_scenarios(int width, bool in_full, struct strbuf *out)
 	struct text_list names = scenario_names();
 	struct table t = {.align = "ll"};
 	struct strbuf others = STRBUF_INIT;
-	size_t begin = out->len;
 
 	for (size_t i = 0; i < names.len; i++)
 		if (in_full || term_names_have(first_scenarios, names.items[i]))
@@ -55,6 +54,5 @@ void explain_known_scenarios(int width, bool in_full, struct strbuf *out)
 		strbuf_addch(out, '\n');
 	}
 	strbuf_release(&others);
-	layout_clean(out, begin);
 	text_list_release(&names);
 }

@@ -41,6 +41,20 @@ const char *loaded_run_name(const struct loaded_run *t);
 struct run_series;
 struct series_state;
 
+/* A picture that belongs beside a report. */
+struct report_picture {
+	char *path;
+	struct strbuf bytes;
+};
+
+/* What a report has beside its text. Its caller writes and frees it. */
+struct report_extras {
+	struct report_picture *pictures;
+	size_t n_pictures;
+	/* The text has what the user wrote into the old file. */
+	bool has_words_of_user;
+};
+
 /* The input of a report, and its format. */
 struct report_request {
 	const struct loaded_run *runs; /* side by side, in the order they were named */
@@ -52,8 +66,12 @@ struct report_request {
 	int width;   /* columns of text; 0: 100 */
 	/* The short text names the reports in the run directory, which have just been written. */
 	bool names_files;
-	/* the output file; other files of the report are written beside it; NULL: standard output */
+	/* where the report will be; NULL: it has no place for other files, as on standard output */
 	const char *file;
+	/* It is one of the reports that a run or series writes into its own folder. */
+	bool is_of_run;
+	/* Filled by a report that has a `file`. */
+	struct report_extras *extras;
 	/* The write-up is about this series instead of each of its runs; or NULL. */
 	const struct run_series *series;
 	/* Of a series, hunt or sweep; or NULL. With it there may be no run, and `tell` then adds all that can be said. */

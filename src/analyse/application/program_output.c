@@ -3,6 +3,7 @@
 #include "analyse/application/durations.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/utf8.h"
 #include "record/service_log.h"
 
 enum { KINDS_OF_A_WEIGHT = 32 };
@@ -21,7 +22,7 @@ void program_output_add(struct program_output *o, int64_t at_ns, const char *tex
 	if (!text[strspn(text, " \t\r")])
 		return;
 	l = GROW(o->lines, o->len);
-	*l = (struct output_line){.at_ns = at_ns, .text = line_without_colours(text)};
+	*l = (struct output_line){.at_ns = at_ns, .text = text_without_colours(text)};
 	l->kind = line_classify(l->text, &l->weight);
 }
 

@@ -15,7 +15,6 @@ static void print_line(const char *name, enum verdict v, const char *sentence,
 	struct strbuf out = STRBUF_INIT;
 
 	strbuf_addf(&out, "%s: %s: %s (%s)\n", name, verdict_name(v), sentence, dir);
-	layout_clean(&out, 0);
 	cli_print(&out);
 }
 

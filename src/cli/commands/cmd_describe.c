@@ -1,6 +1,5 @@
 /* cmd_describe.c - `kchaos describe`: tables or a picture of a running cluster, or of the clusters recorded in a run. */
 #include "admin/cluster_description.h"
-#include "base/file.h"
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -9,6 +8,7 @@
 #include "cli/open/project.h"
 #include "cli/output/formats.h"
 #include "cli/output/live.h"
+#include "cli/output/output_file.h"
 #include "record/description_json.h"
 #include "record/reader.h"
 #include "report/folder.h"
@@ -83,7 +83,8 @@ static int cmd_describe_write_picture(const struct cli *cli, struct strbuf *svg,
 	int rc = bytes == svg ? 0 : converter_run("png", svg, file, &png, e);
 
 	if (rc == 0)
-		rc = file_write_atomic(file, strbuf_text(bytes), bytes->len, e);
+		rc = output_files_write(
+			&(struct output_file){.path = file, .bytes = bytes}, 1, e);
 	strbuf_release(&png);
 	strbuf_release(svg);
 	return rc;

@@ -42,7 +42,6 @@ static void cmd_do_print(const struct cli *cli, const struct single_action *s)
 		strbuf_addf(&out, "%s\n", text);
 		if (cli->count[OPTION_VERBOSE])
 			strbuf_addf(&out, "%s\n", proof);
-		layout_clean(&out, 0);
 	}
 	cli_print(&out);
 	free(text);

@@ -2,6 +2,7 @@
 #include "base/clock.h"
 #include "cli/arguments/command.h"
 #include "cli/open/open.h"
+#include "cli/output/console.h"
 #include "compose/compose.h"
 #include "load/load.h"
 #include "model/plan/survival.h"
@@ -40,11 +41,12 @@ struct plan_progress {
 
 static void plan_show_progress(void *arg, size_t done, size_t all)
 {
+	static const char erase_line[] = "\r\033[K";
 	struct plan_progress *p = arg;
 	int64_t now_ns = clock_now(&p->clock);
 
 	if (p->is_terminal && p->is_shown)
-		(void)fputs("\r\033[K", stderr);
+		console_write_raw(stderr, erase_line, strlen(erase_line));
 	if (done == all || now_ns < p->next_ns)
 		return;
 	(void)fprintf(stderr, "simulation %zu of %zu, about %.0f s left%s", done, all,

@@ -1,15 +1,13 @@
 /* cmd_what_if.c - `kchaos what-if`: what happens if nodes of a running cluster fail or are
  * restarted. Nothing is changed. */
-#include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "cli/open/what_if_source.h"
+#include "cli/output/output_file.h"
 #include "cli/process/what_if_wait.h"
 #include "predict/node_names.h"
 #include "report/forecast/remedy_json.h"
 #include "report/forecast/what_if_json.h"
-
-#include <sys/stat.h>
 
 static const int safety_exit_codes[] = {
 	[SAFETY_SAFE] = 0, [SAFETY_UNSAFE] = 1, [SAFETY_UNKNOWN] = 4};
@@ -47,30 +45,10 @@ static void what_if_query_release(struct what_if_query *q)
 
 /* ---- the options ---- */
 
-/* Is it absent, empty, or a plan that kchaos has written? */
-static bool reassignment_may_replace(const char *path)
-{
-	char head[sizeof(REASSIGNMENT_HEAD)] = "";
-	struct stat status;
-	FILE *file;
-	bool is_plan;
-
-	if (stat(path, &status) < 0)
-		return true;
-	file = S_ISREG(status.st_mode) ? fopen(path, "r") : NULL;
-	if (!file)
-		return false;
-	is_plan = !fgets(head, sizeof(head), file) ||
-		  strcmp(head, REASSIGNMENT_HEAD) == 0;
-	(void)fclose(file);
-	return is_plan;
-}
-
 static int what_if_check_options(const struct cli *cli, int64_t *wait_ns, struct err *e)
 {
 	const char *stop = cli->value[OPTION_STOP], *then = cli->value[OPTION_THEN];
-	const char *wait = cli->value[OPTION_WAIT],
-		   *plan = cli->value[OPTION_REASSIGNMENT];
+	const char *wait = cli->value[OPTION_WAIT];
 
 	if (then && !stop)
 		return err_set(e, CODE_OPTIONS_TOGETHER,
@@ -96,11 +74,6 @@ static int what_if_check_options(const struct cli *cli, int64_t *wait_ns, struct
 		return err_set(e, CODE_OPTIONS_TOGETHER,
 			       "--voters and --min-isr require a file with saved output; "
 			       "a running cluster reports both, so omit them");
-	if (plan && !reassignment_may_replace(plan))
-		return err_set(
-			e, CODE_OUTPUT_TAKEN,
-			"'%s' exists and is no plan of kchaos; give --reassignment another file",
-			plan);
 	return 0;
 }
 
@@ -233,10 +206,11 @@ static void what_if_print(const struct what_if_query *q)
 static int what_if_write_plan(const struct restart_advice *advice, struct err *e)
 {
 	struct strbuf plan = STRBUF_INIT;
+	struct output_file file = {.path = advice->reassignment_file, .bytes = &plan};
 	int rc;
 
 	reassignment_json(&advice->remedy, &plan);
-	rc = file_write_atomic(advice->reassignment_file, plan.buf, plan.len, e);
+	rc = output_files_write(&file, 1, e);
 	strbuf_release(&plan);
 	return rc;
 }

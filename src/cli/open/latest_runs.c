@@ -52,7 +52,6 @@ static int latest_runs_take(const struct run_summaries *all,
 		text_list_add(dirs, chosen[count]->dir);
 		strbuf_addf(&line, " %s", chosen[count]->dir);
 	}
-	layout_clean(&line, 0);
 	(void)fprintf(stderr, "%s\n", strbuf_text(&line));
 	strbuf_release(&line);
 	return 0;

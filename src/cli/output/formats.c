@@ -1,8 +1,11 @@
 #include "cli/output/formats.h"
 
 #include "base/file.h"
+#include "base/inert.h"
 #include "base/mem.h"
 #include "base/word_list.h"
+#include "cli/output/console.h"
+#include "cli/output/output_file.h"
 #include "report/ci/ci.h"
 #include "report/ci/summary.h"
 #include "report/document/writeup.h"
@@ -132,17 +135,58 @@ const struct format *format_of_file(const char *path)
 	return NULL;
 }
 
-int format_write_report(const struct format *format, const struct report_request *t,
+/* The pictures come first, so that no document lacks them. */
+static int format_save(const struct output_file *text, const struct report_extras *x,
+		       bool is_of_run, struct err *e)
+{
+	struct output_file *files = xcalloc(x->n_pictures + 1, sizeof(*files));
+	int rc;
+
+	for (size_t i = 0; i < x->n_pictures; i++)
+		files[i] = (struct output_file){.path = x->pictures[i].path,
+						.bytes = &x->pictures[i].bytes,
+						.is_of_run = is_of_run,
+						.is_in_own_folder = true};
+	files[x->n_pictures] = *text;
+	rc = output_files_write(files, x->n_pictures + 1, e);
+	free(files);
+	return rc;
+}
+
+static void format_release_extras(struct report_extras *x)
+{
+	for (size_t i = 0; i < x->n_pictures; i++) {
+		free(x->pictures[i].path);
+		strbuf_release(&x->pictures[i].bytes);
+	}
+	free(x->pictures);
+}
+
+/* Markdown may have the user's own words. So it is inert only within its blocks, and is not replaced even in a run directory. */
+int format_write_report(const struct format *format, const struct report_request *asked,
 			struct err *e)
 {
+	struct report_request t = *asked;
 	struct strbuf out = STRBUF_INIT;
-	int rc = format->write(t, &out, e);
+	struct report_extras extras = {0};
+	struct output_file text = {.path = t.file,
+				   .bytes = &out,
+				   .is_of_run = t.is_of_run &&
+						format->write != writeup_md};
+	int rc;
 
-	if (rc == 0 && t->file)
-		rc = file_write_atomic(t->file, strbuf_text(&out), out.len, e);
+	t.extras = &extras;
+	if (t.file && output_is_stream(t.file))
+		t.file = NULL;
+	rc = format->write(&t, &out, e);
+	text.has_words_of_user = extras.has_words_of_user;
+	if (!word_list_has("md pdf docx png", format->name))
+		inert_make(&out);
+	if (rc == 0 && text.path)
+		rc = format_save(&text, &extras, t.is_of_run, e);
 	else if (rc == 0)
-		(void)fwrite(strbuf_text(&out), 1, out.len,
-			     stdout); /* main() checks stdout */
+		console_write_raw(stdout, strbuf_text(&out), out.len);
+	format_release_extras(&extras);
 	strbuf_release(&out);
 	return rc;
 }
@@ -152,8 +196,10 @@ int format_files(const struct loaded_run *run, struct strbuf *out, struct err *e
 	int rc = 0;
 
 	for (const struct format *f = formats; rc == 0 && f->name; f++) {
-		struct report_request t = {
-			.runs = run, .len = 1, .lang = format_run_lang(&run->run.header)};
+		struct report_request t = {.runs = run,
+					   .len = 1,
+					   .is_of_run = true,
+					   .lang = format_run_lang(&run->run.header)};
 		char *path;
 
 		if (!f->file)

@@ -23,7 +23,7 @@ const struct format *format_find(const char *name, struct err *e);
 /* By the extension of a path, which may be NULL. NULL: no format has it. */
 const struct format *format_of_file(const char *path);
 
-/* Writes the report to t->file, whole or not at all; without one to standard output. */
+/* Writes the report to t->file, by the rules of output_file.h; without one to standard output. */
 int format_write_report(const struct format *format, const struct report_request *t,
 			struct err *e);
 

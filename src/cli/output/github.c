@@ -1,6 +1,8 @@
 #include "cli/output/github.h"
 
 #include "base/log.h"
+#include "base/str.h"
+#include "cli/output/console.h"
 #include "report/ci/github.h"
 
 /* Other steps' and runs' sections stay. */
@@ -29,9 +31,10 @@ static void github_append_summary(const char *section, const char *path)
 	strbuf_release(&text);
 }
 
-void github_write_report(const struct loaded_run *run, const char *summary,
-			 FILE *annotations)
+/* Standard output may be JSON for a program; GitHub reads commands from both streams. */
+void github_write_report_in_ci(const struct loaded_run *run)
 {
+	const char *summary = environment_get("GITHUB_STEP_SUMMARY");
 	struct strbuf text = STRBUF_INIT;
 
 	if (summary && *summary) {
@@ -39,20 +42,10 @@ void github_write_report(const struct loaded_run *run, const char *summary,
 		github_append_summary(strbuf_text(&text), summary);
 		strbuf_clear(&text);
 	}
-	github_annotations(run, &text);
-	if (annotations)
-		(void)fputs(strbuf_text(&text), annotations);
+	if (str_is(environment_get("GITHUB_ACTIONS"), "true"))
+		github_annotations(run, &text);
+	console_write_raw(stderr, strbuf_text(&text), text.len);
 	strbuf_release(&text);
-}
-
-/* Standard output may be JSON for a program; GitHub reads commands from both streams. */
-void github_write_report_in_ci(const struct loaded_run *run)
-{
-	const char *actions = environment_get("GITHUB_ACTIONS");
-	const char *summary = environment_get("GITHUB_STEP_SUMMARY");
-
-	github_write_report(run, summary,
-			    actions && strcmp(actions, "true") == 0 ? stderr : NULL);
 }
 
 void github_write_section_in_ci(const char *section)

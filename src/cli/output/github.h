@@ -8,12 +8,7 @@
 
 #include "report/loaded_run.h"
 
-/* Appends the run to the file `summary` (NULL: there is none), and writes annotations to `annotations` (NULL:
- * none). */
-void github_write_report(const struct loaded_run *run, const char *summary,
-			 FILE *annotations);
-
-/* The same, if the variables GITHUB_STEP_SUMMARY and GITHUB_ACTIONS are set. */
+/* Appends the run to the file that GITHUB_STEP_SUMMARY names, and prints annotations if GITHUB_ACTIONS is true. */
 void github_write_report_in_ci(const struct loaded_run *run);
 
 /* Appends this Markdown to the job's summary, if there is one. */

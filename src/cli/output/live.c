@@ -4,17 +4,18 @@
 #include "base/log.h"
 #include "base/strbuf.h"
 #include "base/utf8.h"
+#include "cli/output/console.h"
 #include "cli/output/live_block.h"
 #include "record/writer.h"
 
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-bool live_may_colour(FILE *stream)
+bool live_may_colour(const FILE *stream)
 {
 	const char *no = environment_get("NO_COLOR"), *term = environment_get("TERM");
 
-	return isatty(fileno(stream)) && !(no && no[0]) &&
+	return console_is_terminal(stream) && !(no && no[0]) &&
 	       !(term && strcmp(term, "dumb") == 0);
 }
 
@@ -70,8 +71,11 @@ static struct live_look live_look_now(const struct live *l)
 
 static void erase(struct live *l)
 {
+	char command[32];
+
+	(void)snprintf(command, sizeof(command), "\033[%dA\033[J", l->drawn_lines);
 	if (l->drawn_lines)
-		(void)fprintf(stderr, "\033[%dA\033[J", l->drawn_lines);
+		console_write_raw(stderr, command, strlen(command));
 	l->drawn_lines = 0;
 }
 

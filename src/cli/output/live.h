@@ -31,7 +31,7 @@ void live_end(struct live *l);
 struct run_watch live_watch(struct live *l);
 
 /* May colours go to this stream? */
-bool live_may_colour(FILE *stream);
+bool live_may_colour(const FILE *stream);
 int live_columns(void);
 
 /* Appends the first `rows` lines of `text`, each cut to so many columns of a terminal, which colours do not take, and returns their

@@ -4,9 +4,13 @@
 #include "base/mem.h"
 #include "base/word_list.h"
 #include "cli/output/formats.h"
+#include "cli/output/output_file.h"
+#include "report/document/writeup.h"
 #include "report/render/converter.h"
 
 #include <time.h>
+
+enum { DOCUMENT_STEPS_CHECKED = 200 };
 
 bool run_document_is_wanted(const struct cli *cli)
 {
@@ -15,15 +19,50 @@ bool run_document_is_wanted(const struct cli *cli)
 	return f && word_list_has("md pdf docx", f->name);
 }
 
+/* Its steps are not known yet, so each picture that it may have counts. */
+static int run_document_check_pictures(const char *file, struct err *e)
+{
+	char *dir = path_dir(file);
+	int rc = 0;
+
+	for (size_t step = 0; rc == 0 && step <= DOCUMENT_STEPS_CHECKED; step++) {
+		char *name = writeup_picture_name(file, 0, step),
+		     *path = path_join(dir, name);
+
+		rc = output_file_check(&(struct output_file){.path = path}, e);
+		free(path);
+		free(name);
+	}
+	free(dir);
+	return rc;
+}
+
+static int run_document_check_markdown(const char *file, struct err *e)
+{
+	struct strbuf kept = STRBUF_INIT;
+	int merged = writeup_merge(file, "", &kept, e);
+	struct output_file text = {.path = file, .has_words_of_user = merged > 0};
+
+	strbuf_release(&kept);
+	if (merged < 0 || output_file_check(&text, e) < 0)
+		return -1;
+	return run_document_check_pictures(file, e);
+}
+
 int run_document_check(const struct cli *cli, struct err *e)
 {
+	const char *file = cli->value[OPTION_OUT];
 	enum lang lang;
 
 	if (format_lang(cli->value[OPTION_LANG], &lang, e) < 0)
 		return -1;
-	return run_document_is_wanted(cli)
-		       ? converter_check(format_of_file(cli->value[OPTION_OUT])->name, e)
-		       : 0;
+	if (!run_document_is_wanted(cli))
+		return 0;
+	if (converter_check(format_of_file(file)->name, e) < 0)
+		return -1;
+	if (format_of_file(file)->write == writeup_md && !output_is_stream(file))
+		return run_document_check_markdown(file, e);
+	return output_file_check(&(struct output_file){.path = file}, e);
 }
 
 int run_document_write(const struct cli *cli, const char *dir, struct err *e)

@@ -127,8 +127,9 @@ static int series_write_files(const struct cli *cli, const struct series_result 
 		if (!files[i].is_of_all_kinds && r->state.kind != FOLDER_SERIES)
 			continue;
 		path = path_join(r->from.dirs[0], files[i].name);
-		rc = series_write_report(cli, r, format_find(files[i].format, e),
-					 (struct report_request){.file = path}, e);
+		rc = series_write_report(
+			cli, r, format_find(files[i].format, e),
+			(struct report_request){.file = path, .is_of_run = true}, e);
 		if (rc == 0 && names)
 			text_list_add(names, path);
 		free(path);

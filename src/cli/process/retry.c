@@ -88,7 +88,6 @@ static void retry_announce(const struct loaded_run *run, const char *aside,
 		&text,
 		"\ninconclusive: %s\nkept in %s; attempt %d of at most %d follows\n\n",
 		run->v.sentence.en, aside, run->run.header.repeats + 2, most_repeats + 1);
-	layout_clean(&text, 0);
 	(void)fputs(strbuf_text(&text), stderr);
 	strbuf_release(&text);
 }

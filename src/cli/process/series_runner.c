@@ -343,7 +343,6 @@ void series_announce(const struct series_runner *r, const char *fmt, ...)
 	va_start(ap, fmt);
 	strbuf_vaddf(&line, fmt, ap);
 	va_end(ap);
-	layout_clean(&line, 0);
 	if (!r->is_quiet)
 		(void)fprintf(stderr, "%s\n", strbuf_text(&line));
 	strbuf_release(&line);

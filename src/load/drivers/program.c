@@ -43,7 +43,7 @@ static void program_note_error(struct client *c, const char *line)
 {
 	struct program_status status = {.error_ns = control_now(c->control)};
 	enum line_weight weight;
-	char *plain = line_without_colours(line), *name = line_classify(plain, &weight);
+	char *plain = text_without_colours(line), *name = line_classify(plain, &weight);
 
 	if (weight == LINE_ERROR) {
 		char *masked = secret_mask_output(plain);

@@ -108,13 +108,3 @@ char *line_classify(const char *plain, enum line_weight *out_weight)
 	free(message);
 	return name;
 }
-
-char *line_without_colours(const char *text)
-{
-	struct strbuf plain = STRBUF_INIT;
-
-	for (size_t n; *text; text += n ? n : 1)
-		if (!(n = colour_escape_length(text)))
-			strbuf_addch(&plain, *text);
-	return strbuf_detach(&plain);
-}

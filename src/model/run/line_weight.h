@@ -22,8 +22,7 @@ enum line_weight {
 	LINE_ERROR,
 };
 
-/* Both results are the caller's to free. The second is the name of a LINE_ERROR, and the first words of any other line. */
-char *line_without_colours(const char *text);
+/* Takes a line without colours. Returns the name of a LINE_ERROR, and the first words of any other line. Caller frees. */
 char *line_classify(const char *plain, enum line_weight *out_weight);
 
 #endif

@@ -83,14 +83,6 @@ static void add_new_ones(const char *old, const struct marked_block *b,
 	}
 }
 
-static int block_refuse_file(const char *path, const char *why, struct err *e)
-{
-	return err_set(e, CODE_OUTPUT_TAKEN,
-		       "'%s' is there and %s, so kchaos cannot tell what of it is yours: "
-		       "choose another file with -o, or move it away",
-		       path, why);
-}
-
 /* Editors of Windows end lines with CR LF: then all of them are to. */
 static void add_with_ends_of(const char *old, const char *text, struct strbuf *out)
 {
@@ -126,8 +118,6 @@ static int merge_blocks(const char *path, const char *old, const char *fresh,
 	const char *at = old;
 	int rc;
 
-	if (!block_find_line(old, BEGIN))
-		return block_refuse_file(path, "has no blocks of kchaos", e);
 	while ((rc = next_block(at, &was)) > 0) {
 		block_append_range(out, at, was.from);
 		at = was.to;
@@ -142,8 +132,11 @@ static int merge_blocks(const char *path, const char *old, const char *fresh,
 		add_new_ones(old, &now, out);
 	}
 	if (rc < 0)
-		return block_refuse_file(path, "has a block of kchaos without its end",
-					 e);
+		return err_set(
+			e, CODE_OUTPUT_TAKEN,
+			"'%s' has a block of kchaos without its end, so kchaos cannot tell what of it is yours: "
+			"choose another file with -o, or move it away",
+			path);
 	strbuf_addstr(out, at);
 	return 0;
 }
@@ -155,6 +148,8 @@ int blocks_merge(const char *path, const char *old, const char *fresh, struct st
 	int rc;
 
 	old += utf8_mark_length(old, strlen(old));
+	if (!block_find_line(old, BEGIN))
+		return 0;
 	if (!utf8_is_valid(old, strlen(old)))
 		return err_set(
 			e, CODE_OUTPUT_TAKEN,
@@ -165,5 +160,5 @@ int blocks_merge(const char *path, const char *old, const char *fresh, struct st
 	if (rc == 0)
 		add_with_ends_of(old, strbuf_text(&merged), out);
 	strbuf_release(&merged);
-	return rc;
+	return rc < 0 ? -1 : 1;
 }

@@ -66,13 +66,16 @@ bool canvas_phase_fits(const struct canvas *c, size_t phase)
 
 static void canvas_add_quoted(struct strbuf *out, const char *text)
 {
+	char *plain = plain_text(text);
+
 	strbuf_addch(out, '\'');
-	for (; *text; text++) {
-		if (*text == '\'')
+	for (const char *p = plain; *p; p++) {
+		if (*p == '\'')
 			strbuf_addch(out, '\'');
-		strbuf_addch(out, (char)((unsigned char)*text < ' ' ? ' ' : *text));
+		strbuf_addch(out, (char)((unsigned char)*p < ' ' ? ' ' : *p));
 	}
 	strbuf_addch(out, '\'');
+	free(plain);
 }
 
 void canvas_write(const struct canvas *c, const char *fmt, ...)

@@ -43,18 +43,18 @@ static void write_without_runs(const struct report_request *t, struct tree *tree
 	tree_close(tree);
 }
 
-static int write_fresh(const struct report_request *t, enum medium medium,
-		       struct tree *tree, struct err *e)
+static void write_fresh(const struct report_request *t, enum medium medium,
+			struct tree *tree)
 {
-	struct figure_shelf shelf = {medium, t->file, 0, e};
+	struct figure_shelf shelf = {medium, t->file, t->extras};
 	size_t n_runs = t->series ? 1 : t->len;
 
 	tree->styles_messages = true;
 	if (!t->len) {
 		write_without_runs(t, tree);
-		return 0;
+		return;
 	}
-	for (size_t i = 0; shelf.rc == 0 && i < n_runs; i++) {
+	for (size_t i = 0; i < n_runs; i++) {
 		struct writer w = {.loaded = &t->runs[i],
 				   .f = &t->runs[i].f,
 				   .plan = &t->runs[i].f.run->header.plan,
@@ -72,48 +72,55 @@ static int write_fresh(const struct report_request *t, enum medium medium,
 			write_run(&w);
 		writer_end(&w);
 	}
-	return shelf.rc;
+}
+
+int writeup_merge(const char *file, const char *fresh, struct strbuf *out, struct err *e)
+{
+	struct strbuf old = STRBUF_INIT;
+	int rc = file_exists(file) ? file_read(file, FILE_MOST, &old, e) : 0;
+
+	if (rc == 0)
+		rc = blocks_merge(file, strbuf_text(&old), fresh, out, e);
+	strbuf_release(&old);
+	return rc;
 }
 
 int writeup_md(const struct report_request *t, struct strbuf *out, struct err *e)
 {
-	struct strbuf fresh = STRBUF_INIT, old = STRBUF_INIT;
+	struct strbuf fresh = STRBUF_INIT;
 	struct tree tree = {0};
-	int rc = write_fresh(t, MEDIUM_MARKDOWN, &tree, e);
+	int rc;
 
+	write_fresh(t, MEDIUM_MARKDOWN, &tree);
 	tree_to_markdown(&tree, &fresh);
 	tree_release(&tree);
-	if (rc == 0 && t->file && file_exists(t->file)) {
-		rc = file_read(t->file, FILE_MOST, &old, e);
-		if (rc == 0)
-			rc = blocks_merge(t->file, strbuf_text(&old), strbuf_text(&fresh),
-					  out, e);
-	} else if (rc == 0) {
+	rc = t->file ? writeup_merge(t->file, strbuf_text(&fresh), out, e) : 0;
+	if (rc == 0)
 		strbuf_add(out, strbuf_text(&fresh), fresh.len);
-	}
-	strbuf_release(&old);
+	else if (rc > 0)
+		t->extras->has_words_of_user = true;
 	strbuf_release(&fresh);
-	return rc;
+	return rc < 0 ? -1 : 0;
 }
 
-int writeup_print(const struct report_request *t, struct strbuf *out, struct err *e)
+int writeup_print(const struct report_request *t, struct strbuf *out,
+		  UNUSED struct err *e)
 {
 	struct tree tree = {0};
-	int rc = write_fresh(t, MEDIUM_PAPER, &tree, e);
 
-	if (rc == 0)
-		write_printable(t, &tree, out);
+	write_fresh(t, MEDIUM_PAPER, &tree);
+	write_printable(t, &tree, out);
 	tree_release(&tree);
-	return rc;
+	return 0;
 }
 
 int writeup_pdf(const struct report_request *t, struct strbuf *out, struct err *e)
 {
 	struct strbuf html = STRBUF_INIT;
-	int rc = writeup_print(t, &html, e) < 0
-			 ? -1
-			 : converter_run("pdf", &html, t->file, out, e);
+	int rc = writeup_print(t, &html, e);
 
+	if (rc == 0)
+		rc = converter_run("pdf", &html, t->file, out, e);
 	strbuf_release(&html);
 	return rc;
 }
@@ -122,11 +129,11 @@ int writeup_docx(const struct report_request *t, struct strbuf *out, struct err 
 {
 	struct strbuf markdown = STRBUF_INIT;
 	struct tree tree = {0};
-	int rc = write_fresh(t, MEDIUM_WORD, &tree, e);
+	int rc;
 
+	write_fresh(t, MEDIUM_WORD, &tree);
 	tree_to_markdown(&tree, &markdown);
-	if (rc == 0)
-		rc = converter_run("docx", &markdown, t->file, out, e);
+	rc = converter_run("docx", &markdown, t->file, out, e);
 	strbuf_release(&markdown);
 	tree_release(&tree);
 	return rc;

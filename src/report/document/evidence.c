@@ -63,7 +63,6 @@ void evidence_quorum(struct writer *w, const struct answer_query *q)
 	if (!d || d->leader < 0 || !w->is_verbose)
 		return;
 	report_quorum_status(d, &text);
-	layout_clean(&text, 0);
 	evidence_fence(w, MSG_R_QUORUM_STATUS, d, &text);
 }
 

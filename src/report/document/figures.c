@@ -5,48 +5,48 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "report/document/sections.h"
+#include "report/document/writeup.h"
 
 static bool figures_have_place(const struct figure_shelf *shelf)
 {
 	return shelf->file || shelf->medium != MEDIUM_MARKDOWN;
 }
 
-/* "charts/timeline.svg", of the second run "charts/timeline-2.svg", of a step "charts/step-3.svg". Beside another file than
- * report.md, they begin with its name: "charts/notes.svg", "charts/notes-step-3.svg". `step` 0: the timeline. */
-static const char *figure_name(const struct writer *w, size_t step)
+char *writeup_picture_name(const char *file, size_t run, size_t step)
 {
-	const char *base = path_last(w->figures->file);
+	const char *base = path_last(file);
 	int n = (int)strlen(base) - (str_ends(base, ".md") ? (int)strlen(".md") : 0);
 	bool is_report = n == (int)strlen("report") && str_starts(base, "report");
-	struct message name = MESSAGE_NONE;
+	struct strbuf parts = STRBUF_INIT;
+	char *name;
 
 	if (!is_report)
-		name = message_textf("%.*s", n, base);
+		strbuf_addf(&parts, "-%.*s", n, base);
 	else if (!step)
-		name = message_text("timeline");
-	if (w->run > 0)
-		message_append(&name, "-", message_number(w->run + 1));
+		strbuf_addstr(&parts, "-timeline");
+	if (run > 0)
+		strbuf_addf(&parts, "-%zu", run + 1);
 	if (step)
-		message_append(&name, "-", message_textf("step-%zu", step));
-	return message_textf("charts/%s.svg", name.en).en;
+		strbuf_addf(&parts, "-step-%zu", step);
+	name = xasprintf("charts/%s.svg", strbuf_text(&parts) + 1);
+	strbuf_release(&parts);
+	return name;
 }
 
-static const char *figure_save(const struct writer *w, size_t step,
-			       const struct strbuf *svg)
+/* Appends its address. */
+static void figure_put_beside(const struct writer *w, size_t step,
+			      const struct strbuf *svg, struct strbuf *address)
 {
-	struct figure_shelf *shelf = w->figures;
-	const char *name = figure_name(w, step);
-	char *dir = path_dir(shelf->file), *path = path_join(dir, name);
-	char *charts = path_dir(path);
+	struct report_extras *x = w->figures->extras;
+	struct report_picture *picture = GROW(x->pictures, x->n_pictures);
+	char *name = writeup_picture_name(w->figures->file, w->run, step);
+	char *dir = path_dir(w->figures->file);
 
-	if (shelf->rc == 0)
-		shelf->rc = file_make_dirs(charts, shelf->e);
-	if (shelf->rc == 0)
-		shelf->rc = file_write_atomic(path, strbuf_text(svg), svg->len, shelf->e);
-	free(charts);
-	free(path);
+	*picture = (struct report_picture){.path = path_join(dir, name)};
+	strbuf_add(&picture->bytes, strbuf_text(svg), svg->len);
+	strbuf_addstr(address, name);
 	free(dir);
-	return name;
+	free(name);
 }
 
 static void figure_add(struct writer *w, size_t step, enum picture kind,
@@ -55,7 +55,7 @@ static void figure_add(struct writer *w, size_t step, enum picture kind,
 	struct strbuf address = STRBUF_INIT;
 
 	if (w->figures->medium == MEDIUM_MARKDOWN) {
-		strbuf_addstr(&address, figure_save(w, step, bytes));
+		figure_put_beside(w, step, bytes, &address);
 	} else {
 		strbuf_addf(&address, "data:image/%s;base64,",
 			    kind == PICTURE_PNG ? "png" : "svg+xml");

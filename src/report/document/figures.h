@@ -1,7 +1,7 @@
 /*
  * figures.h - private to report/document/: the pictures of a document, as files beside it or within it.
  *
- * Threads: one. Fails: a file that cannot be written sets `rc` and `e` of the shelf; the document is then not used.
+ * Threads: one. Fails: never.
  */
 #ifndef REPORT_DOCUMENT_FIGURES_H
 #define REPORT_DOCUMENT_FIGURES_H
@@ -17,8 +17,7 @@ struct figure_shelf {
 	enum medium medium;
 	/* The document; NULL: standard output. */
 	const char *file;
-	int rc;
-	struct err *e;
+	struct report_extras *extras;
 };
 
 /* Adds the timeline. Returns why there is none, or none. */

@@ -127,7 +127,7 @@ json_t *remedy_json(const void *context, const void *at)
 /* A line for each partition, and no tree of all: there may be hundreds of thousands. */
 void reassignment_json(const struct remedy *r, struct strbuf *out)
 {
-	strbuf_addstr(out, REASSIGNMENT_HEAD);
+	strbuf_addstr(out, "{\"version\": 1, \"partitions\": [\n");
 	for (size_t i = 0; i < r->n_replica_changes; i++) {
 		const struct replica_change *c = &r->replica_changes[i];
 		json_t *name = value_text(c->topic);

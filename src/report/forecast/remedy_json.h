@@ -17,8 +17,6 @@ json_make_fn blocking_json, remedy_json;
 /* Of a list of indices in the description; `context` is an array with the name of each topic. */
 json_make_fn topic_names_json;
 
-#define REASSIGNMENT_HEAD "{\"version\": 1, \"partitions\": [\n"
-
 void reassignment_json(const struct remedy *r, struct strbuf *out);
 
 #endif

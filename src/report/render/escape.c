@@ -5,12 +5,10 @@
 #include <assert.h>
 #include <inttypes.h>
 
-/* XML 1.0 forbids the C0 ones and the last two of a plane's; DEL and C1 are terminals' commands. */
+/* XML 1.0 forbids the last two of a plane's. */
 static bool plain_char_is_allowed(uint32_t c)
 {
-	if (c < 0x20)
-		return c == '\t' || c == '\n';
-	return !(c >= 0x7F && c <= 0x9F) && (c & 0xFFFEU) != 0xFFFEU;
+	return !utf8_steers(c) && (c & 0xFFFEU) != 0xFFFEU;
 }
 
 char *plain_text(const char *text)
@@ -20,9 +18,12 @@ char *plain_text(const char *text)
 	uint32_t c;
 
 	for (size_t i = 0; i < n; i += len) {
+		len = colour_escape_length(text + i);
+		if (len)
+			continue;
 		len = utf8_decode(text + i, n - i, &c);
 		if (c == UTF8_BAD)
-			strbuf_addstr(&out, "\xef\xbf\xbd");
+			strbuf_addstr(&out, UTF8_REPLACEMENT);
 		else if (plain_char_is_allowed(c))
 			strbuf_add(&out, text + i, len);
 	}
@@ -84,15 +85,18 @@ void escape_vaddf(struct strbuf *out, escape_fn *escape, const char *fmt, va_lis
 
 void report_escape(struct strbuf *out, const char *text)
 {
-	for (; *text; text++) {
-		if (strchr("\\`*_{}[]<>#|!~&$", *text))
+	char *plain = text_without_colours(text);
+
+	for (const char *p = plain; *p; p++) {
+		if (strchr("\\`*_{}[]<>#|!~&$", *p))
 			strbuf_addch(out, '\\');
-		strbuf_addch(out, (char)(*text == '\n' || *text == '\r' ? ' ' : *text));
+		strbuf_addch(out, (char)(*p == '\n' || *p == '\r' ? ' ' : *p));
 	}
+	free(plain);
 }
 
-/* How an ASCII character is written; NULL: as it is. */
-static const char *html_find_entity(unsigned char c)
+/* How a character is written; NULL: as it is. */
+static const char *html_find_entity(uint32_t c)
 {
 	switch (c) {
 	case '&': return "&amp;";
@@ -100,24 +104,21 @@ static const char *html_find_entity(unsigned char c)
 	case '>': return "&gt;";
 	case '"': return "&quot;";
 	case '\'': return "&#39;";
-	default:
-		return (c < ' ' && c != '\n' && c != '\t') || c == 0x7f ? "\xef\xbf\xbd"
-									: NULL;
+	default: return c == UTF8_BAD || utf8_steers(c) ? UTF8_REPLACEMENT : NULL;
 	}
 }
 
 void html_escape(struct strbuf *out, const char *text)
 {
-	uint32_t c;
-
 	for (size_t left = strlen(text), n; left; text += n, left -= n) {
-		const char *as = NULL;
+		const char *as;
+		uint32_t c;
 
+		n = colour_escape_length(text);
+		if (n)
+			continue;
 		n = utf8_decode(text, left, &c);
-		if (c < 0x80)
-			as = html_find_entity((unsigned char)c);
-		else if (c < 0xa0 || c == UTF8_BAD)
-			as = "\xef\xbf\xbd";
+		as = html_find_entity(c);
 		strbuf_add(out, as ? as : text, as ? strlen(as) : n);
 	}
 }
@@ -141,9 +142,10 @@ void script_escape(struct strbuf *out, const char *text)
 		n = utf8_decode(text, left, &c);
 		if (c == '"' || c == '\\' || c == '\n')
 			strbuf_addf(out, "\\%c", c == '\n' ? 'n' : *text);
-		else if (c < 0xa0 || c == UTF8_BAD)
-			strbuf_addf(out, "\\u%04x",
-				    c == UTF8_BAD ? 0xfffdU : (unsigned)c);
+		else if (c < 0xa0)
+			strbuf_addf(out, "\\u%04x", (unsigned)c);
+		else if (c == UTF8_BAD || utf8_steers(c))
+			strbuf_addstr(out, "\\ufffd");
 		else
 			strbuf_add(out, text, n);
 	}

@@ -8,7 +8,7 @@
 
 #include "base/strbuf.h"
 
-/* A copy in valid UTF-8 that XML 1.0 accepts: invalid bytes become U+FFFD, control characters other than tab and newline are removed. NULL gives "". */
+/* A copy in valid UTF-8 that XML 1.0 accepts: invalid bytes become U+FFFD, colours and what utf8_steers() are removed. NULL gives "". */
 char *plain_text(const char *text);
 
 /* Appends `text` so that the reader of a format takes it for nothing but text. */

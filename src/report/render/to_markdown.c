@@ -1,4 +1,5 @@
 /* to_markdown.c - a tree as the Markdown of GitHub. */
+#include "base/inert.h"
 #include "report/render/escape.h"
 #include "report/render/tree.h"
 
@@ -162,5 +163,10 @@ static void markdown_blocks(const struct tree *t, size_t from, size_t to, size_t
 
 void tree_to_markdown(const struct tree *t, struct strbuf *out)
 {
-	markdown_blocks(t, 0, t->len, 0, out);
+	struct strbuf text = STRBUF_INIT;
+
+	markdown_blocks(t, 0, t->len, 0, &text);
+	inert_make(&text);
+	strbuf_add(out, strbuf_text(&text), text.len);
+	strbuf_release(&text);
 }

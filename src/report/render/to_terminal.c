@@ -136,10 +136,8 @@ void tree_to_terminal(const struct tree *t, size_t width, bool has_colour,
 		      struct strbuf *out)
 {
 	const struct terminal terminal = {t, width, has_colour, out};
-	size_t begin = out->len;
 
 	for (size_t i = 0; i < t->len;
 	     i = block_is_entry(&t->at[i]) ? tree_next(t, i) : i + 1)
 		terminal_block(&terminal, i);
-	layout_clean(out, begin);
 }

@@ -206,24 +206,16 @@ static void describe_print_quorum(const struct description *d, size_t width,
 
 /* ---- topics, as kafka-topics --describe ---- */
 
-/* Others' words; the tabs between them are ours. */
-static void add_clean(struct strbuf *out, const char *text)
-{
-	size_t at = out->len;
-
-	strbuf_addstr(out, text);
-	layout_clean(out, at);
-}
-
 static void describe_print_configs(const struct described_topic *t, struct strbuf *out)
 {
 	if (!t->configs_told)
 		strbuf_addstr(out, "?");
 	for (size_t i = 0; i < t->n_configs; i++) {
 		strbuf_addstr(out, i ? "," : "");
-		add_clean(out, t->configs[i].name);
+		strbuf_addstr(out, t->configs[i].name);
 		strbuf_addch(out, '=');
-		add_clean(out, t->configs[i].value ? t->configs[i].value : "(secret)");
+		strbuf_addstr(out,
+			      t->configs[i].value ? t->configs[i].value : "(secret)");
 	}
 }
 
@@ -238,7 +230,7 @@ static void describe_print_partition(const char *topic,
 				     struct strbuf *out)
 {
 	strbuf_addstr(out, "\tTopic: ");
-	add_clean(out, topic);
+	strbuf_addstr(out, topic);
 	strbuf_addf(out, "\tPartition: %d\tLeader: ", p->partition);
 	if (p->leader < 0)
 		strbuf_addstr(out, "none");
@@ -254,9 +246,9 @@ static void describe_print_partition(const char *topic,
 void report_topic(const struct described_topic *t, size_t most, struct strbuf *out)
 {
 	strbuf_addstr(out, "Topic: ");
-	add_clean(out, t->name);
+	strbuf_addstr(out, t->name);
 	strbuf_addstr(out, "\tTopicId: ");
-	add_clean(out, t->id ? t->id : "?");
+	strbuf_addstr(out, t->id ? t->id : "?");
 	strbuf_addf(out, "\tPartitionCount: %zu\tReplicationFactor: %zu\tConfigs: ",
 		    t->n_partitions, t->n_partitions ? t->partitions[0].replicas.len : 0);
 	describe_print_configs(t, out);
@@ -275,13 +267,10 @@ void report_description(const struct description *d, int width, struct strbuf *o
 void report_description_of(const struct description *d, const struct description *listed,
 			   int width, struct strbuf *out)
 {
-	size_t begin = out->len;
-
 	report_nodes(d, width, out);
 	strbuf_addch(out, '\n');
 	describe_print_quorum(d, (size_t)(width > 0 ? width : WIDTH), out);
 	strbuf_addch(out, '\n');
-	layout_clean(out, begin);
 	for (size_t i = 0; i < listed->n_topics; i++)
 		report_topic(&listed->topics[i], SIZE_MAX, out);
 	if (!d->topics_told)

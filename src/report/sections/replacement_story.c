@@ -91,12 +91,10 @@ void replacement_append_text(const struct replacement *r, const char *image, siz
 			     struct strbuf *out)
 {
 	struct sentences all = story_replacement(r, image, false);
-	size_t begin = out->len;
 
 	for (size_t i = 0; i < all.len; i++) {
 		strbuf_addstr(out, i ? "  " : "");
 		layout_wrap(out, all.at[i].text.en, i ? 2 : 0, 4, width);
 	}
-	layout_clean(out, begin);
 	sentences_release(&all);
 }

@@ -57,13 +57,11 @@ static void run_summary_add_row(const struct run_summary *b, bool colour,
 void run_summaries_text(const struct run_summaries *all, bool colour, struct strbuf *out)
 {
 	struct table table = {.align = "lllrl"};
-	size_t begin = out->len;
 
 	TABLE_ADD(&table, "run", "scenario", "began (UTC)", "measured", "verdict");
 	for (size_t i = 0; i < all->len; i++)
 		run_summary_add_row(&all->run[i], colour, &table);
 	table_print(&table, 0, NO_WRAP, out);
-	layout_clean(out, begin);
 }
 
 /* ---- one run ---- */
@@ -212,7 +210,6 @@ static void run_summary_print_files(const struct run_summary *b, size_t width,
 void run_summary_text(const struct run_summary *b, int columns, struct strbuf *out)
 {
 	struct table facts = {.align = "ll"};
-	size_t begin = out->len;
 
 	strbuf_addf(out, "%s\n", path_last(b->dir));
 	if (folder_holds_runs(b->kind)) {
@@ -226,5 +223,4 @@ void run_summary_text(const struct run_summary *b, int columns, struct strbuf *o
 	if (folder_holds_runs(b->kind))
 		run_summary_print_runs(b, out);
 	run_summary_print_files(b, layout_columns(columns), out);
-	layout_clean(out, begin);
 }

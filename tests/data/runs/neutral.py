@@ -19,7 +19,8 @@ def neutral(content: bytes, checkout: bytes, may_shrink: bool) -> bytes:
 def forget_checksum(run: Path, file: Path) -> None:
     events = run / "events.jsonl"
     entry = rb'("file":"' + re.escape(bytes(file.relative_to(run))) + rb'","length":\d+),"crc32c":"\w+"'
-    events.write_bytes(re.sub(entry, rb"\1", events.read_bytes()))
+    if events.exists():
+        events.write_bytes(re.sub(entry, rb"\1", events.read_bytes()))
 
 
 if __name__ == "__main__":

@@ -92,27 +92,13 @@ static void check(const struct findings *f)
 	}
 }
 
-/* Of what a run directory says nothing reaches a terminal but text and our own colours. */
-static void check_text(const char *text)
-{
-	for (const char *p = text; *p; p++) {
-		if (*p == '\033') {
-			MUST(p[1] == '[');
-			p += 2 + strspn(p + 2, "0123456789;");
-			MUST(*p == 'm');
-		}
-		MUST((unsigned char)*p >= ' ' || *p == '\n');
-		MUST(*p != 0x7f);
-	}
-}
-
 static void as_text(const struct findings *f, const struct verdicts *v, unsigned way)
 {
 	struct text_style style = {.colour = way & 2, .width = way & 4 ? 60 : 0};
 	struct strbuf out = STRBUF_INIT;
 
 	report_text(f, v, &style, &out);
-	check_text(strbuf_text(&out));
+	must_become_inert(&out);
 	strbuf_release(&out);
 }
 

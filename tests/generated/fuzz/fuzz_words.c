@@ -1,7 +1,8 @@
 /*
  * The small readings of text, one by the input's first byte: units, instants, the stamp of a record,
  * rows of ledgers, .env files, listeners, command lines, ports, the reason in a log, values of
- * records, options of volumes, members of a quorum, properties files, ids of requests, scripts and their output.
+ * records, options of volumes, members of a quorum, properties files, ids of requests, scripts and their output,
+ * what is printed.
  */
 #include "kit.h"
 
@@ -340,10 +341,20 @@ static void bootstrap_lists(const char *text, UNUSED size_t n)
 	free(twice);
 }
 
+static void printed(const char *text, size_t n)
+{
+	struct strbuf out = STRBUF_INIT;
+
+	strbuf_add(&out, text, n);
+	must_become_inert(&out);
+	strbuf_release(&out);
+}
+
 static words_fn *const readers[] = {
-	units,      compose_units, instants,      stamps,      rows,    dotenv,
-	addresses,  ports,         causes,        values,      volumes, quorums,
-	properties, dockerfiles,   dockerignores, request_ids, scripts, bootstrap_lists};
+	units,       compose_units, instants,        stamps,      rows,
+	dotenv,      addresses,     ports,           causes,      values,
+	volumes,     quorums,       properties,      dockerfiles, dockerignores,
+	request_ids, scripts,       bootstrap_lists, printed};
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -1,4 +1,6 @@
 #include "kit.h"
+#include "base/inert.h"
+#include "base/utf8.h"
 
 #include <fcntl.h>
 #include <ftw.h>
@@ -135,4 +137,20 @@ struct topology kit_topology(void)
 		n->roles = ROLE_BROKER | ROLE_CONTROLLER;
 	}
 	return t;
+}
+
+void must_become_inert(struct strbuf *text)
+{
+	const char *at;
+
+	inert_make(text);
+	at = strbuf_text(text);
+	MUST(!strstr(at, "##[") && !strstr(at, "\n::"));
+	for (size_t left = text->len, n; left; at += n, left -= n) {
+		uint32_t c = ' ';
+
+		n = *at == '\033' ? colour_escape_length(at) : utf8_decode(at, left, &c);
+		MUST(n > 0 && c != UTF8_BAD);
+		MUST(!utf8_steers(c) || (c == '\r' && at[1] == '\n'));
+	}
 }

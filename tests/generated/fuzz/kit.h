@@ -59,4 +59,7 @@ struct topology kit_topology(void);
 size_t mutate_json(uint8_t *data, size_t size, size_t max_size, unsigned seed,
 		   size_t skip);
 
+/* Changes it as printing does. Nothing may be left but text and colours. */
+void must_become_inert(struct strbuf *text);
+
 #endif

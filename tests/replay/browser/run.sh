@@ -57,6 +57,7 @@ if ! cmp -s "$here/package-lock.json" "$BROWSER_MODULES/package-lock.json" || [ 
 	}
 fi
 
+rm -f "$BROWSER_MODULES"/*.html # -o does not replace those of another machine or version
 for run in "${runs[@]}"; do
 	name=$(basename "$run")
 	[ "${kept:-}" ] || name=${name%-[0-9]*}

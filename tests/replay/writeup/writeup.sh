@@ -36,7 +36,7 @@ keeps_own_words() {
 refuses_others() {
 	echo "# My notes" >"$work/notes.md"
 	told "$1" en "$work/notes.md" 2>"$work/said"
-	[ $? = 2 ] && grep -q "has no blocks of kchaos" "$work/said" && [ "$(cat "$work/notes.md")" = "# My notes" ]
+	[ $? = 2 ] && grep -q "not written by kchaos.*K107" "$work/said" && [ "$(cat "$work/notes.md")" = "# My notes" ]
 }
 
 without_gnuplot() {

@@ -94,9 +94,30 @@ LOOP_TEST(a_file_is_read_up_to_the_limit_and_no_further, ARRAY_LEN(sizes))
 	free(path);
 }
 
+static char *temporary_of(const char *path)
+{
+	return xasprintf("%s.kchaos-%ld", path, (long)getpid());
+}
+
+TEST(a_file_beside_it_and_the_permissions_stay)
+{
+	char *path = in_dir("f"), *beside = in_dir("f.tmp");
+	struct stat st;
+
+	put(beside, "mine");
+	put(path, "old");
+	ck_assert_int_eq(chmod(path, 0600), 0);
+	put(path, "new");
+	holds(beside, "mine");
+	ck_assert_int_eq(stat(path, &st), 0);
+	ck_assert_uint_eq(st.st_mode & 0777U, 0600);
+	free(beside);
+	free(path);
+}
+
 TEST(a_full_disk_leaves_the_old_file_and_no_half_one)
 {
-	char *path = in_dir("f"), *tmp = in_dir("f.tmp"), big[4096] = {0};
+	char *path = in_dir("f"), *tmp = temporary_of(path), big[4096] = {0};
 	struct rlimit before, small;
 	struct err e = {0};
 
@@ -117,7 +138,7 @@ TEST(a_full_disk_leaves_the_old_file_and_no_half_one)
 
 TEST(a_directory_in_the_way_stays_and_the_temporary_goes)
 {
-	char *path = in_dir("d"), *tmp = in_dir("d.tmp");
+	char *path = in_dir("d"), *tmp = temporary_of(path);
 	struct err e = {0};
 
 	ck_assert_int_eq(mkdir(path, 0755), 0);
@@ -190,7 +211,7 @@ TEST(a_folder_that_takes_no_files_is_an_error_of_the_environment)
 	struct err e = {0};
 
 	ck_assert_int_eq(file_write_atomic("/proc/kchaos", "x", 1, &e), -1);
-	ck_assert_int_eq(strncmp(e.msg, "cannot create '/proc/kchaos.tmp': ", 34), 0);
+	ck_assert_int_eq(strncmp(e.msg, "cannot create '/proc/kchaos': ", 30), 0);
 	ck_assert_int_eq(e.kind, ERR_ENVIRONMENT);
 }
 

@@ -68,7 +68,7 @@ TEST(of_many_words_the_last_are_shown)
 		command("printf '%300s' x; printf '\\033[1m'; echo the end", NULL), 0);
 	ck_assert_uint_lt(strlen(result.text), 300);
 	ck_assert_ptr_nonnull(strstr(result.text, ": ..."));
-	ck_assert_ptr_nonnull(strstr(result.text, "x [1mthe end"));
+	ck_assert_ptr_nonnull(strstr(result.text, "xthe end"));
 }
 
 TEST(a_command_that_fails_has_failed)

@@ -109,6 +109,14 @@ TEST(the_last_lines_stay_lines)
 	free(last);
 }
 
+TEST(colours_are_dropped_whole)
+{
+	char *last = host_last_lines("\033[31mFAILED\033[0m books");
+
+	ck_assert_str_eq(last, "FAILED books");
+	free(last);
+}
+
 static bool is_alive(pid_t pid)
 {
 	for (int i = 0; i < 3000; i++) { /* init may take a moment to bury it */

@@ -54,7 +54,10 @@ static const struct {
 } plains[] = {
 	{"as it is ±", "as it is ±"},
 	{"tab\tand\nline", "tab\tand\nline"},
-	{"\x1b[31mred\x1b[0m", "[31mred[0m"},
+	{"\x1b[31mred\x1b[0m", "red"},
+	{"a\xe2\x80\xae"
+	 "b\xe2\x80\xac",
+	 "ab"}, /* right to left, and its end */
 	{"a\x01\x08\x0b\x7f\xc2\x85z", "az"},
 	{"\xff", "\xef\xbf\xbd"},
 	{"cut \xd0", "cut \xef\xbf\xbd"},

@@ -94,7 +94,7 @@ TEST(text_of_others_makes_no_second_command)
 
 	expect_many(2);
 	expect_result[1].observed.en = evil;
-	HAS(annotated(), "observed 100%25%0A::error::mine[0m, expected");
+	HAS(annotated(), "observed 100%25%0A::error::mine, expected");
 	ck_assert_uint_eq(lines(strbuf_text(&text)), 2);
 }
 
@@ -182,14 +182,21 @@ static void collect(void *arg, UNUSED enum log_level level, const char *line)
 	strbuf_addstr(arg, line);
 }
 
+static void write_summary(const struct loaded_run *run, const char *path)
+{
+	ck_assert_int_eq(unsetenv("GITHUB_ACTIONS"), 0);
+	ck_assert_int_eq(setenv("GITHUB_STEP_SUMMARY", path, 1), 0);
+	github_write_report_in_ci(run);
+}
+
 TEST(each_run_is_appended)
 {
 	struct loaded_run run = report_kit_told(&k);
 	struct err e = {0};
 	char *dir = scratch_dir(), *path = path_join(dir, "summary");
 
-	github_write_report(&run, path, NULL);
-	github_write_report(&run, path, NULL);
+	write_summary(&run, path);
+	write_summary(&run, path);
 	ck_assert_int_eq(file_read(path, 1 << 20, &text, &e), 0);
 	HAS(strbuf_text(&text) + 1, "\n## minority-outage\n");
 	ck_assert_int_eq(strncmp(strbuf_text(&text), "## minority-outage\n", 19), 0);
@@ -203,7 +210,7 @@ TEST(a_summary_that_cannot_be_written_is_a_warning)
 	char *dir = scratch_dir();
 
 	log_set_sink(collect, &text);
-	github_write_report(&run, dir, NULL);
+	write_summary(&run, dir);
 	log_set_sink(NULL, NULL);
 	HAS(strbuf_text(&text), "kchaos: warning: cannot write '");
 	HAS(strbuf_text(&text), "the job's summary lacks this run");

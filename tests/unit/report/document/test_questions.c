@@ -182,7 +182,7 @@ TEST(what_stands_outside_of_blocks_is_kept)
 	ck_assert_int_eq(merge("mine\n" BLOCK("a", "old") "my words\n" BLOCK(
 				       "b", "old") "the end\n",
 			       BLOCK("a", "new") "> ...\n" BLOCK("b", "newer") "> ...\n"),
-			 0);
+			 1);
 	ck_assert_str_eq(
 		strbuf_text(&text),
 		"mine\n" BLOCK("a", "new") "my words\n" BLOCK("b", "newer") "the end\n");
@@ -192,7 +192,7 @@ TEST(new_blocks_come_with_what_follows_them_and_old_ones_go)
 {
 	ck_assert_int_eq(merge(BLOCK("a", "old") "mine\n" BLOCK("gone", "old") "behind\n",
 			       BLOCK("a", "new") "> ...\n" BLOCK("b", "added") "> ???\n"),
-			 0);
+			 1);
 	ck_assert_str_eq(strbuf_text(&text), BLOCK("a", "new") "mine\n" BLOCK(
 						     "b", "added") "> ???\nbehind\n");
 }
@@ -203,7 +203,7 @@ TEST(an_empty_place_for_own_words_goes_with_its_block)
 				       BLOCK("b", "old") "\n> **Yours:** _..._\n\n" BLOCK(
 					       "c", "old") "> **Yours:** mine\n",
 			       BLOCK("a", "new")),
-			 0);
+			 1);
 	ck_assert_str_eq(strbuf_text(&text), BLOCK("a", "new") "> **Yours:** mine\n");
 }
 
@@ -211,16 +211,15 @@ TEST(a_name_that_begins_alike_is_another_block)
 {
 	ck_assert_int_eq(merge(BLOCK("phase-1", "old") BLOCK("phase-11", "old"),
 			       BLOCK("phase-11", "eleven") BLOCK("phase-1", "one")),
-			 0);
+			 1);
 	ck_assert_ptr_nonnull(strstr(strbuf_text(&text), BLOCK("phase-1", "one")));
 	ck_assert_ptr_nonnull(strstr(strbuf_text(&text), BLOCK("phase-11", "eleven")));
 }
 
-TEST(a_file_of_somebody_else_is_refused)
+TEST(nothing_is_merged_into_a_file_without_blocks)
 {
-	ck_assert_int_eq(merge("# My notes\n", BLOCK("a", "new")), -1);
-	ck_assert_int_eq(e.kind, ERR_USAGE);
-	ck_assert_ptr_nonnull(strstr(e.msg, "'report.md' is there and has no blocks"));
+	ck_assert_int_eq(merge("# My notes\n", BLOCK("a", "new")), 0);
+	ck_assert_uint_eq(text.len, 0);
 }
 
 TEST(a_block_without_its_end_is_refused)
@@ -239,7 +238,7 @@ TEST(a_document_edited_on_windows_keeps_its_line_ends)
 	ck_assert_int_eq(merge("\xEF\xBB\xBF<!-- kchaos:begin a -->\r\nold\r\n"
 			       "<!-- kchaos:end a -->\r\nmy words\r\n",
 			       BLOCK("a", "new")),
-			 0);
+			 1);
 	ck_assert_str_eq(strbuf_text(&text), "<!-- kchaos:begin a -->\r\nnew\r\n"
 					     "<!-- kchaos:end a -->\r\nmy words\r\n");
 }
@@ -263,7 +262,7 @@ TEST(a_document_written_twice_is_the_same)
 	ck_assert_int_eq(writeup_md(&t, &text, &e), 0);
 	ck_assert_int_eq(blocks_merge("report.md", strbuf_text(&text), strbuf_text(&text),
 				      &again, &e),
-			 0);
+			 1);
 	ck_assert_str_eq(strbuf_text(&again), strbuf_text(&text));
 	strbuf_release(&again);
 }

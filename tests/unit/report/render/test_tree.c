@@ -40,9 +40,9 @@ TEST(one_section_in_each_format)
 	ck_assert_str_eq(written(TERMINAL),
 			 "\nrecords\n  api lost 3 of its\n    400 records\n"
 			 "    set acks=all.\n  No other\n");
-	ck_assert_ptr_nonnull(
-		strstr(written(COLOURED),
-		       "  \033[31mapi lost 3 of its\n    400 records\033[0m\n"));
+	ck_assert_ptr_nonnull(strstr(written(COLOURED),
+				     "  " RED "api lost 3 of its\n    400 records" PLAIN
+				     "\n"));
 	ck_assert_str_eq(written(MARKDOWN),
 			 "## Records\n\n- api lost 3 of its 400 records.\n"
 			 "  - set `acks=all`.\n\n**No** other\n\n");
@@ -72,7 +72,7 @@ static const struct {
 	{BLOCK_CODE, PAPER, "```\n# <a>\n",
 	 "<pre><code>```\n# &lt;a&gt;\n</code></pre>\n"},
 	{BLOCK_CODE, PAGE, "\370\n", "<pre tabindex=\"0\">\xef\xbf\xbd\n</pre>\n"},
-	{BLOCK_PARAGRAPH, TERMINAL, "a\033]0;b\a", "a?]0;b?\n"},
+	{BLOCK_PARAGRAPH, MARKDOWN, "a\033\033[1mb\a", "a?b?\n\n"},
 	{BLOCK_CODE, TERMINAL, "a\n\nb\n", "| a\n|\n| b\n"},
 };
 

@@ -162,10 +162,10 @@ TEST(no_line_is_wider_than_100_columns_or_ends_in_a_blank)
 
 TEST(colours_come_only_when_wanted)
 {
-	assert_hides("\033");
+	assert_hides(OWN_ESCAPE);
 	strbuf_clear(&text);
 	style.colour = true;
-	assert_shows("\033[32mPASS\033[0m  minority-outage");
+	assert_shows(GREEN "PASS" PLAIN "  minority-outage");
 }
 
 static const struct {
@@ -322,8 +322,8 @@ TEST(a_failed_action_stands_out)
 	k.actions[0].failed = true;
 	k.actions[0].effective_ns = NEVER;
 	style.colour = true;
-	assert_shows(
-		"  \033[31mkill kafka1 failed\033[0m   +20.00 s  no confirmed effect  ");
+	assert_shows("  " RED "kill kafka1 failed" PLAIN
+		     "   +20.00 s  no confirmed effect  ");
 }
 
 TEST(why_an_action_failed_has_its_code)
