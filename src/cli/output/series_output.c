@@ -48,8 +48,11 @@ static void series_append_summary(const struct series_result *r, struct strbuf *
 
 	(void)tree_add(&tree, BLOCK_HEADING, "%s: result of the %s", r->state.scenario,
 		       folder_kind_words(r->state.kind));
-	tree.at->number = 2;
 	series_result_tell(r, LANG_EN, false, &tree);
+	/* One section, as that of a run. */
+	for (size_t i = 0; i < tree.len; i++)
+		if (tree.at[i].kind == BLOCK_HEADING)
+			tree.at[i].number = i ? 3 : 2;
 	tree_to_markdown(&tree, out);
 	tree_release(&tree);
 }
