@@ -8,6 +8,8 @@ kafka-outages:
     DOCKER_TLS_CERTDIR: /certs
     DOCKER_TLS_VERIFY: "1"
     DOCKER_CERT_PATH: /certs/client
+    # Your services may log secrets. To upload their logs, delete this variable and `exclude` below.
+    KCHAOS_SERVICE_LOGS: "no"
   timeout: 45 minutes
   script:
     # The Compose file gets the job's variables, except those that describe the job's own container.
@@ -24,5 +26,6 @@ kafka-outages:
     when: always
     expire_in: 4 weeks
     paths: [runs/]
+    exclude: ["runs/**/logs/*"]
     reports:
       junit: runs/*/junit.xml

@@ -1,6 +1,7 @@
 #include "record/merged_logs.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 #include "base/utf8.h"
 #include "record/mapped.h"
 
@@ -87,6 +88,8 @@ static void log_merge_file(struct log_merge *m, char *file, struct merged_line l
 static void log_merge_source(struct log_merge *m, const char *name, const char *ending,
 			     enum log_origin origin)
 {
+	if (origin != LOG_OF_NODE && str_is(environment_get("KCHAOS_SERVICE_LOGS"), "no"))
+		return;
 	log_merge_file(m, xasprintf("logs/%s%s.log", name, ending),
 		       (struct merged_line){
 			       .source = name,

@@ -1,7 +1,8 @@
 /*
  * merged_logs.h - the logs of all nodes, services and programs of a run, and that of kchaos, in the order of time.
  *
- * Secrets were masked when the lines were recorded.
+ * Known secrets were masked when the lines were recorded. Services and programs may log others, so their lines are
+ * left out with KCHAOS_SERVICE_LOGS=no. No verdict may depend on them here.
  * Owner: the caller; merged_logs_release(). Threads: any. Fails: never; a log that cannot be read is named.
  */
 #ifndef RECORD_MERGED_LOGS_H

@@ -5,7 +5,7 @@
     ci_job.py gitlab FILE
 
 Commands run as they stand. Only what GitHub's own actions and the runners do is imitated; anything unknown is an error.
-The environment stands for the repository's variables. With FROM_FORK=1 there are none, as for a pull request from a fork.
+The environment stands for the repository's variables and secrets. With FROM_FORK=1 there are none, as for a pull request from a fork.
 """
 
 import os
@@ -14,6 +14,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from fnmatch import fnmatch
 from pathlib import Path
 from typing import Any
 
@@ -29,8 +30,8 @@ def read_yaml(path: Path) -> dict[str, Any]:
 
 def evaluate(expression: str, context: dict[str, str]) -> str:
     for name in map(str.strip, expression.split("||")):
-        if name.startswith("vars."):
-            value = "" if os.environ.get("FROM_FORK") else os.environ.get(name.removeprefix("vars."), "")
+        if name.startswith(("vars.", "secrets.")):
+            value = "" if os.environ.get("FROM_FORK") else os.environ.get(name.partition(".")[2], "")
         else:
             value = context.get(name, "") if name.startswith("steps.") else context[name]
         if value:
@@ -65,7 +66,14 @@ def imitate(action: str, inputs: dict[str, str], store: Path) -> None:
         shutil.copytree(inputs["path"], store / "cache" / inputs["key"])
     else:
         assert action == "actions/upload-artifact@v7", action
-        shutil.copytree(inputs["path"], store / "artifacts" / inputs["name"])
+        folder, *excluded = inputs["path"].strip().splitlines()
+        assert all(pattern.startswith("!") for pattern in excluded), excluded
+        patterns = [pattern[1:].replace("**/", "*") for pattern in excluded]
+
+        def left_out(parent: str, names: list[str]) -> list[str]:
+            return [n for n in names if any(fnmatch(f"{parent}/{n}", pattern) for pattern in patterns)]
+
+        shutil.copytree(folder, store / "artifacts" / inputs["name"], ignore=left_out)
 
 
 def run_script(step: Step, context: dict[str, str]) -> int:

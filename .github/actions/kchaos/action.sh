@@ -119,6 +119,10 @@ step_run() {
 	arguments+=("--out=$folder/run")
 	[ "${INPUT_RETRY:-0}" = 0 ] || arguments+=("--retry=$INPUT_RETRY")
 	add_options
+	if [ "${INPUT_LOGS:-}" != true ]; then
+		export KCHAOS_SERVICE_LOGS=no
+		output excluded "!$folder/run/**/logs/*"
+	fi
 	"$prefix/bin/kchaos" "${arguments[@]}" ${scenario:+-- "$scenario"} || code=$?
 	output exit-code "$code"
 	output artifact "${folder##*/}"

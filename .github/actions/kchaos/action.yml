@@ -17,6 +17,11 @@ inputs:
       By default it is the release of the action's tag; without one, kchaos is built once and cached.
   artifact:
     description: The name of the uploaded run directory. By default it is unique.
+  logs:
+    description: >-
+      `true` uploads the folder logs/, and puts the logs of your services and programs into report.html.
+      They may have secrets that kchaos does not know.
+    default: "false"
 
 outputs:
   exit-code:
@@ -63,10 +68,13 @@ runs:
         INPUT_CHECK: ${{ inputs.check }}
         INPUT_OPTIONS: ${{ inputs.options }}
         INPUT_RETRY: ${{ inputs.retry }}
+        INPUT_LOGS: ${{ inputs.logs }}
       run: '"$GITHUB_ACTION_PATH/action.sh" run'
 
     - if: always() && steps.run.outputs.directory != ''
       uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact || steps.run.outputs.artifact }}
-        path: ${{ steps.run.outputs.directory }}
+        path: |
+          ${{ steps.run.outputs.directory }}
+          ${{ steps.run.outputs.excluded }}
