@@ -144,3 +144,9 @@ bool value_is_harmless(const char *name, const char *value)
 	free(plain);
 	return is_harmless;
 }
+
+bool value_is_plain_path(const char *value)
+{
+	return *value == '/' && strchr(value + 1, '/') &&
+	       !value[strspn(value, "abcdefghijklmnopqrstuvwxyz" DIGITS "/._-")];
+}

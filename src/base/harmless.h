@@ -11,4 +11,7 @@
 /* `name`: a property, variable, label or option in any spelling, such as linger.ms or KAFKA_NODE_ID. */
 bool value_is_harmless(const char *name, const char *value);
 
+/* An absolute path in lower case, whatever its name is. */
+bool value_is_plain_path(const char *value);
+
 #endif

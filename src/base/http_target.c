@@ -64,7 +64,7 @@ const char *http_target_parse(const char *url, struct http_target *out)
 	authority += strlen("://");
 	n = strcspn(authority, "/?#");
 	if (memchr(authority, '@', n))
-		return "has a user name or password, which every report would show";
+		return "has a user name or password: send them in the header 'Authorization'";
 	if (n == 0 || *authority == ':')
 		return NO_HOST;
 	return authority[n - 1] == ':' ? NO_PORT : http_target_read(url, out);

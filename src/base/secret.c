@@ -1,8 +1,8 @@
 #include "base/secret.h"
 
+#include "base/base64.h"
+#include "base/escapes.h"
 #include "base/mem.h"
-#include "base/strbuf.h"
-#include "base/utf8.h"
 
 #include <ctype.h>
 #include <limits.h>
@@ -14,15 +14,18 @@ enum {
 	DISTINCT_MIN = 6,  /* a shorter value, or number, occurs in texts by chance */
 	ORDINARY_MAX = 15, /* a longer one is no ordinary word or number */
 	CUT_MIN = 40,      /* messages quote at least this much of a long value */
+	ENCODED_MAX =
+		1024, /* a longer value is a file, whose lines are secrets of their own */
 };
 
 /* A trie, so that the time for a line of a log does not grow with the number of values. Index 0: none. */
 struct trie_node {
 	uint32_t child, sibling;
 	char byte;
-	bool is_secret, is_exempt;
+	/* `is_replaced`: a typed text that messages must not show as it is */
+	bool is_secret, is_replaced, is_exempt;
 	bool begins_secret, begins_exempt;
-	char *written;
+	char *written, *name;
 };
 
 static struct {
@@ -64,8 +67,10 @@ static uint32_t trie_add_child(uint32_t parent, char byte)
 	return *head;
 }
 
+enum trie_use { TRIE_SECRET, TRIE_EXEMPT, TRIE_TYPED };
+
 /* The empty text gets node 0, which no search finds. */
-static struct trie_node *trie_insert(const char *text, bool is_secret)
+static struct trie_node *trie_insert(const char *text, enum trie_use use)
 {
 	uint32_t at = 0;
 
@@ -75,8 +80,8 @@ static struct trie_node *trie_insert(const char *text, bool is_secret)
 		uint32_t next = trie_step(at, *text);
 
 		at = next ? next : trie_add_child(at, *text);
-		trie.nodes[at].begins_secret |= is_secret;
-		trie.nodes[at].begins_exempt |= !is_secret;
+		trie.nodes[at].begins_secret |= use == TRIE_SECRET;
+		trie.nodes[at].begins_exempt |= use == TRIE_EXEMPT;
 	}
 	return &trie.nodes[at];
 }
@@ -90,24 +95,65 @@ static const struct trie_node *trie_find(const char *text)
 	return at ? &trie.nodes[at] : NULL;
 }
 
-void secret_add(const char *value, const char *written)
+/* Within a longer text, such as "user:password", a value begins 0 to 2 bytes into a group of three. The digits at its
+ * ends depend on its neighbours, too, and are left out. */
+static void trie_add_base64(const char *value, typeof(base64_add) *encode)
 {
+	for (size_t before = 0; before < 3; before++) {
+		char *shifted = xasprintf("%*s%s", (int)before, "", value);
+		size_t len = strlen(shifted);
+		struct strbuf digits = STRBUF_INIT;
+
+		encode(&digits, shifted, len);
+		digits.buf[len * 4 / 3] = '\0';
+		trie_insert(digits.buf + (before * 4 + 2) / 3, TRIE_SECRET)->is_secret =
+			true;
+		strbuf_release(&digits);
+		free(shifted);
+	}
+}
+
+void secret_add(const char *value, const char *name)
+{
+	size_t len = strlen(value);
 	struct trie_node *node;
+	bool is_new;
 
 	pthread_mutex_lock(&trie.lock);
-	node = trie_insert(value, true);
+	node = trie_insert(value, TRIE_SECRET);
+	is_new = !node->is_secret;
 	node->is_secret = true;
-	if (written) {
+	if (name && !node->name)
+		node->name = xstrdup(name);
+	if (is_new && len >= DISTINCT_MIN && len <= ENCODED_MAX) {
+		trie_add_base64(value, base64_add);
+		trie_add_base64(value, base64url_add);
+	}
+	pthread_mutex_unlock(&trie.lock);
+}
+
+void secret_add_typed(const char *text, const char *written)
+{
+	char *shown = secret_hide_credentials(written);
+	bool is_replaced = strcmp(shown, text) != 0;
+	struct trie_node *node;
+
+	secret_add_text(text);
+	pthread_mutex_lock(&trie.lock);
+	node = trie_insert(text, is_replaced ? TRIE_SECRET : TRIE_TYPED);
+	if (!node->written || strcmp(written, text) != 0) {
 		free(node->written);
 		node->written = xstrdup(written);
 	}
+	node->is_replaced |= is_replaced;
 	pthread_mutex_unlock(&trie.lock);
+	free(shown);
 }
 
 void secret_exempt(const char *value)
 {
 	pthread_mutex_lock(&trie.lock);
-	trie_insert(value, false)->is_exempt = true;
+	trie_insert(value, TRIE_EXEMPT)->is_exempt = true;
 	pthread_mutex_unlock(&trie.lock);
 }
 
@@ -123,23 +169,42 @@ bool secret_is_exempt(const char *value)
 	return is_exempt;
 }
 
-char *secret_as_written(const char *text)
+/* NULL: it was not typed. Caller frees. */
+static char *trie_copy_written(const char *text)
 {
 	const struct trie_node *node;
 	char *copy;
 
 	pthread_mutex_lock(&trie.lock);
 	node = trie_find(text);
-	copy = xstrdup(node && node->written ? node->written : text);
+	copy = xstrdup_or_null(node ? node->written : NULL);
 	pthread_mutex_unlock(&trie.lock);
 	return copy;
+}
+
+char *secret_unexpanded(const char *text)
+{
+	char *written = trie_copy_written(text);
+
+	return written ? written : xstrdup(text);
+}
+
+char *secret_as_written(const char *text)
+{
+	char *written = trie_copy_written(text);
+	char *shown = written ? secret_hide(written) : xstrdup(text);
+
+	free(written);
+	return shown;
 }
 
 void secret_forget_all(void)
 {
 	pthread_mutex_lock(&trie.lock);
-	for (size_t i = 0; i < trie.len; i++)
+	for (size_t i = 0; i < trie.len; i++) {
 		free(trie.nodes[i].written);
+		free(trie.nodes[i].name);
+	}
 	free(trie.nodes);
 	trie.nodes = NULL;
 	trie.len = 0;
@@ -149,29 +214,43 @@ void secret_forget_all(void)
 
 /* ---- masking ---- */
 
-enum mask_mode { MASK_TEXT, MASK_OUTPUT, MASK_COLUMNS };
+enum mask_mode {
+	MASK_TEXT,
+	MASK_OUTPUT,
+	MASK_VALUES,      /* neither typed texts nor cut ones */
+	MASK_CREDENTIALS, /* of these, only those with a name that are not ordinary */
+};
 
 /* `len` bytes at `at`, within `text`. */
 struct occurrence {
 	const char *text, *at;
 	size_t len;
-	const char *written;
+	/* valid while the trie is locked */
+	const struct trie_node *node;
 };
 
-static bool occurrence_is_number(const struct occurrence *o)
+static bool text_has_only(const char *text, size_t len, const char *allowed)
 {
-	return strspn(o->at, "0123456789.") >= o->len;
+	size_t n = 0;
+
+	while (n < len && strchr(allowed, text[n]))
+		n++;
+	return n == len;
 }
 
-/* "kafka", "timed out", "INFO", "30000" */
-static bool occurrence_is_ordinary(const struct occurrence *o)
+static bool text_is_number(const char *text, size_t len)
 {
-	if (o->len < DISTINCT_MIN || o->len > ORDINARY_MAX)
-		return o->len < DISTINCT_MIN;
-	return occurrence_is_number(o) ||
-	       strspn(o->at, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") >= o->len ||
-	       (isalpha((unsigned char)*o->at) &&
-		1 + strspn(o->at + 1, "abcdefghijklmnopqrstuvwxyz ") >= o->len);
+	return text_has_only(text, len, "0123456789.");
+}
+
+bool secret_is_ordinary(const char *value, size_t len)
+{
+	if (len < DISTINCT_MIN || len > ORDINARY_MAX)
+		return len < DISTINCT_MIN;
+	return text_is_number(value, len) ||
+	       text_has_only(value, len, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") ||
+	       (isalpha((unsigned char)*value) &&
+		text_has_only(value + 1, len - 1, "abcdefghijklmnopqrstuvwxyz "));
 }
 
 static bool occurrence_is_word(const struct occurrence *o)
@@ -186,7 +265,7 @@ static bool occurrence_is_value(const struct occurrence *o)
 	char after = o->at[o->len];
 
 	if (before == o->text ||
-	    o->len < (occurrence_is_number(o) ? DISTINCT_MIN : WORD_MIN))
+	    o->len < (text_is_number(o->at, o->len) ? DISTINCT_MIN : WORD_MIN))
 		return false;
 	before--;
 	if ((*before == ':' && after == '@') || (*before == '"' && after == '"'))
@@ -196,34 +275,111 @@ static bool occurrence_is_value(const struct occurrence *o)
 	return *before == '=';
 }
 
-static bool occurrence_is_masked(const struct occurrence *o, const struct trie_node *node,
-				 enum mask_mode mode)
+static bool occurrence_is_masked(const struct occurrence *o, enum mask_mode mode)
 {
-	if (!node->is_secret) /* but it may be the start of one that was cut off */
-		return o->len >= CUT_MIN && !node->begins_exempt &&
-		       (!o->at[o->len] || o->at[o->len] == '\'');
+	const struct trie_node *node = o->node;
+	bool is_message = mode == MASK_TEXT || mode == MASK_OUTPUT;
+
+	/* It may be the start of one that was cut off. */
+	if (!node->is_secret && !(is_message && node->is_replaced))
+		return is_message && o->len >= CUT_MIN && !node->begins_exempt &&
+		       !node->written && (!o->at[o->len] || o->at[o->len] == '\'');
 	if (node->is_exempt)
 		return false;
-	return !occurrence_is_ordinary(o) ||
+	if (mode == MASK_CREDENTIALS)
+		return node->name && !secret_is_ordinary(o->at, o->len);
+	return !secret_is_ordinary(o->at, o->len) ||
 	       (occurrence_is_word(o) && (mode == MASK_OUTPUT || occurrence_is_value(o)));
 }
 
-/* The longest secret that begins at `at`; its length is 0 if there is none. A name with a comma behind it is still that name. */
+/* Takes an escape for what it means, if a secret goes on with that. Returns the bytes of the text that it has taken. */
+static size_t trie_step_escaped(uint32_t *node, const char *at)
+{
+	char meant[ESCAPED_BYTES];
+	size_t len = escape_read(at, meant);
+	uint32_t next = trie_step(*node, *meant);
+
+	for (const char *c = meant + 1; next && *c; c++)
+		next = trie_step(next, *c);
+	if (!next || !trie.nodes[next].begins_secret)
+		return 0;
+	*node = next;
+	return len;
+}
+
+/* Lengthens `longest`, and tells whether it has met an escape. A name with a comma behind it is still that name. */
+static bool trie_walk(struct occurrence *longest, enum mask_mode mode, bool reads_escapes)
+{
+	struct occurrence o = {.text = longest->text, .at = longest->at};
+	bool is_name = false, has_escape = false;
+
+	for (uint32_t i = 0;;) {
+		const char *next = o.at + o.len;
+		size_t taken = reads_escapes ? trie_step_escaped(&i, next) : 0;
+
+		has_escape |= escape_may_begin(*next);
+		if (!taken)
+			i = trie_step(i, *next);
+		if (!i || !trie.nodes[i].begins_secret)
+			return has_escape;
+		o.len += taken ? taken : 1;
+		o.node = &trie.nodes[i];
+		is_name = o.node->is_exempt || (is_name && strchr(",;", *next));
+		if (!is_name && o.len > longest->len && occurrence_is_masked(&o, mode))
+			*longest = o;
+	}
+}
+
+/* The longest secret that begins at `at`; its length is 0 if there is none. */
+static struct occurrence find_one_secret(const char *text, const char *at,
+					 enum mask_mode mode)
+{
+	struct occurrence longest = {.text = text, .at = at};
+
+	if (trie_walk(&longest, mode, false))
+		(void)trie_walk(&longest, mode, true);
+	return longest;
+}
+
+/* With those that begin within it, of which else an end would be left. */
 static struct occurrence find_secret(const char *text, const char *at,
 				     enum mask_mode mode)
 {
-	struct occurrence o = {.text = text, .at = at}, longest = o;
-	bool is_name = false;
+	struct occurrence o = find_one_secret(text, at, mode);
 
-	for (uint32_t i = trie_step(0, *at); i && trie.nodes[i].begins_secret;
-	     i = trie_step(i, at[o.len])) {
-		is_name = trie.nodes[i].is_exempt || (is_name && strchr(",;", at[o.len]));
-		o.len++;
-		o.written = trie.nodes[i].written;
-		if (!is_name && occurrence_is_masked(&o, &trie.nodes[i], mode))
-			longest = o;
+	for (size_t i = 1; i < o.len && !o.node->is_replaced; i++) {
+		size_t end = i + find_one_secret(text, at + i, mode).len;
+
+		o.len = end > o.len ? end : o.len;
 	}
-	return longest;
+	return o;
+}
+
+size_t secret_length_at(const char *text, const char *at, const char **out_name)
+{
+	struct occurrence o;
+
+	pthread_mutex_lock(&trie.lock);
+	o = find_secret(text, at, out_name ? MASK_CREDENTIALS : MASK_VALUES);
+	if (o.len && out_name)
+		*out_name = o.node->name;
+	pthread_mutex_unlock(&trie.lock);
+	return o.len;
+}
+
+/* The next secret from `at` on, and a copy of its written text if it was typed. At the end, its length is 0. */
+static struct occurrence find_next_secret(const char *text, const char *at,
+					  enum mask_mode mode, char **out_written)
+{
+	struct occurrence o = {.at = at};
+
+	pthread_mutex_lock(&trie.lock);
+	for (; *at && !o.len; at++)
+		if (trie.first[(unsigned char)*at] || escape_may_begin(*at))
+			o = find_secret(text, at, mode);
+	*out_written = o.len && o.node->is_replaced ? xstrdup(o.node->written) : NULL;
+	pthread_mutex_unlock(&trie.lock);
+	return o;
 }
 
 static char *mask_text(const char *text, enum mask_mode mode)
@@ -231,24 +387,19 @@ static char *mask_text(const char *text, enum mask_mode mode)
 	struct strbuf out = STRBUF_INIT;
 	const char *done = text;
 
-	pthread_mutex_lock(&trie.lock);
-	for (const char *at = text; *at;) {
-		struct occurrence o = find_secret(text, at, mode);
+	for (;;) {
+		char *written, *shown;
+		struct occurrence o = find_next_secret(text, done, mode, &written);
 
-		if (o.len == 0) {
-			at++;
-			continue;
-		}
-		strbuf_add(&out, done, (size_t)(at - done));
-		if (mode != MASK_COLUMNS)
-			strbuf_addstr(&out, o.written ? o.written : SECRET_MASK);
-		else
-			for (size_t n = utf8_count(at, o.len); n > 0; n--)
-				strbuf_addch(&out, '*');
-		at += o.len;
-		done = at;
+		if (!o.len)
+			break;
+		shown = written ? secret_hide(written) : NULL;
+		strbuf_add(&out, done, (size_t)(o.at - done));
+		strbuf_addstr(&out, shown ? shown : SECRET_MASK);
+		free(written);
+		free(shown);
+		done = o.at + o.len;
 	}
-	pthread_mutex_unlock(&trie.lock);
 	strbuf_addstr(&out, done);
 	return strbuf_detach(&out);
 }
@@ -261,11 +412,6 @@ char *secret_mask(const char *text)
 char *secret_mask_output(const char *text)
 {
 	return mask_text(text, MASK_OUTPUT);
-}
-
-char *secret_mask_columns(const char *text)
-{
-	return mask_text(text, MASK_COLUMNS);
 }
 
 bool secret_masked_fits(const char *masked, const char *plain)

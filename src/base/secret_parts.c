@@ -1,10 +1,11 @@
-/* secret_parts.c - finds the secrets in a setting: a program may print the password of a URL or a JAAS text alone. */
+/* secret_parts.c - adds the secrets in a text or setting: a program may print the password of a URL or a JAAS text alone. */
 #include "base/secret.h"
 
+#include "base/base64.h"
+#include "base/escapes.h"
 #include "base/harmless.h"
 #include "base/mem.h"
-
-#include <ctype.h>
+#include "base/secret_find.h"
 
 #define SPACES " \t\r\n"
 
@@ -32,95 +33,108 @@ void secret_add_public(const char *text)
 }
 
 /* A plain path is not recorded, but messages about the file must be able to name it. */
+static void add_named_value(const char *value, const char *name)
+{
+	if (!value_is_plain_path(value) && value[strspn(value, SPACES "*{}[]()|\\=>")])
+		secret_add(value, name);
+}
+
 static void add_value(const char *value)
 {
-	bool is_path = *value == '/' && strchr(value + 1, '/') &&
-		       !value[strspn(value, "abcdefghijklmnopqrstuvwxyz0123456789/._-")];
-
-	if (!is_path && value[strspn(value, SPACES "*{}[]()|\\")])
-		secret_add(value, NULL);
+	add_named_value(value, NULL);
 }
 
-/* user:password@host */
-static void add_login(const char *word)
-{
-	const char *scheme = strstr(word, "://"),
-		   *user = scheme ? scheme + strlen("://") : word;
-	const char *end = strrchr(user, '@');
-	const char *colon = end ? memchr(user, ':', (size_t)(end - user)) : NULL;
-	char *password;
-
-	if (!colon || memchr(user, '@', (size_t)(colon - user)))
-		return;
-	password = xstrndup(colon + 1, (size_t)(end - colon - 1));
-	add_value(password);
-	free(password);
-}
-
-static void add_word(const char *word)
+static void add_key_line(const char *word)
 {
 	if (strlen(word) >= KEY_LINE_MIN && strpbrk(word, "0123456789") &&
 	    !strpbrk(word, ".:(_"))
 		add_value(word);
-	add_login(word);
 }
 
-/* Where the value begins that belongs to the name from `name` to `end`; NULL: it has none. */
-static const char *value_after(const char *name, const char *end)
+/* "Basic" leads user:password in Base64. */
+static void add_basic_password(const char *digits)
 {
-	const char *mark = end + strspn(end, "\" \t");
+	struct strbuf login = STRBUF_INIT;
+	const char *colon;
 
-	if (*mark == '=' || (*mark == ':' && (mark > end || mark[1] == ' ')))
-		return mark + 1 + strspn(mark + 1, " \t");
-	/* The value of -c is a script, and that of --override is a setting. */
-	if (*name != '-' || *end != ' ' || *mark == '-' || strncmp(name, "-c ", 3) == 0 ||
-	    strncmp(name, "--override ", strlen("--override ")) == 0)
-		return NULL;
-	return end + strspn(end, " ");
+	(void)base64_read(digits, &login);
+	colon = strchr(strbuf_text(&login), ':');
+	if (colon)
+		add_named_value(colon + 1, "password");
+	strbuf_release(&login);
 }
 
-static void add_value_until(const char *name, const char *from, const char *ends)
+static void add_distinct_word(const char *word)
+{
+	if (!secret_is_ordinary(word, strlen(word)))
+		add_value(word);
+}
+
+/* As it stands, and as a program gets it. A value up to the end of its line may have a remark behind it. */
+static void add_credential(const char *text, const struct secret_span *s)
+{
+	static const size_t lead = sizeof("Basic ") - 1;
+	char *value = xstrndup(s->at, s->len), *meant = escapes_read_all(value);
+
+	add_named_value(value, s->name);
+	add_named_value(meant, s->name);
+	each_item(meant, SPACES ";", add_distinct_word);
+	if ((size_t)(s->at - text) >= lead && strncmp(s->at - lead, "Basic ", lead) == 0)
+		add_basic_password(value);
+	free(value);
+	free(meant);
+}
+
+static void add_value_until(const struct secret_span *s, const char *ends)
 {
 	size_t n = 0;
 	char *value;
 
-	while (n < PART_MAX && !strchr(ends, from[n]))
+	while (n < PART_MAX && !strchr(ends, s->at[n]))
 		n++;
-	value = xstrndup(from, n);
-	if (*value != '$' && !value_is_harmless(name, value))
+	value = xstrndup(s->at, n);
+	if (!value_is_harmless(s->name, value))
 		add_value(value);
 	free(value);
 }
 
-static void add_assignment(const char *from, const char *end)
-{
-	const char *value = value_after(from, end);
-	char *name;
+struct text_reading {
+	const char *text;
+	enum secret_kind least;
+};
 
-	if (!value)
+static void add_span(void *arg, const struct secret_span *s)
+{
+	const struct text_reading *r = arg;
+	char quote[] = {s->at > r->text ? s->at[-1] : ' ', '\0'};
+	bool is_quoted = *quote == '"' || *quote == '\'';
+
+	if (s->kind < r->least ||
+	    (r->least == SECRET_LITERAL && secret_is_ordinary(s->at, s->len)))
 		return;
-	name = xstrndup(from, (size_t)(end - from));
-	if (*value == '"' || *value == '\'') {
-		add_value_until(name, value + 1, *value == '"' ? "\"" : "'");
-	} else { /* punctuation may end the value, or be a part of it */
-		add_value_until(name, value, SPACES ",;&]}\"'");
-		add_value_until(name, value, SPACES "=\"'");
-	}
-	free(name);
+	if (s->kind != SECRET_OTHER_VALUE)
+		add_credential(r->text, s);
+	if (r->least != SECRET_OTHER_VALUE)
+		return;
+	/* Punctuation may end a setting, or be a part of it. */
+	add_value_until(s, is_quoted ? quote : SPACES ",;&]}\"'");
+	add_value_until(s, is_quoted ? quote : SPACES "=\"'");
+}
+
+void secret_add_text(const char *text)
+{
+	secret_find(text, add_span, &(struct text_reading){text, SECRET_OPAQUE});
+}
+
+void secret_add_source_code(const char *text)
+{
+	secret_find(text, add_span, &(struct text_reading){text, SECRET_LITERAL});
 }
 
 void secret_add_parts(const char *text)
 {
-	each_item(text, SPACES "\"'", add_word);
-	while (*text) {
-		const char *end = text;
-
-		while (isalnum((unsigned char)*end) || (*end && strchr("._-", *end)))
-			end++;
-		if (end > text)
-			add_assignment(text, end);
-		text = end > text ? end : text + 1;
-	}
+	each_item(text, SPACES "\"'", add_key_line);
+	secret_find(text, add_span, &(struct text_reading){text, SECRET_OTHER_VALUE});
 }
 
 void secret_add_setting(const char *name, const char *value)
@@ -129,7 +143,7 @@ void secret_add_setting(const char *name, const char *value)
 		secret_add_public(value);
 		return;
 	}
-	add_value(value);
+	add_named_value(value, name_is_of_credential(name) ? name : NULL);
 	each_item(value, "\r\n", add_value);
 	if (!strpbrk(value, " ="))
 		each_item(value, ",\r\n", add_value);

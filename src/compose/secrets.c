@@ -34,7 +34,7 @@ static void file_object_add_secrets(const struct file_object *o)
 	else if (o->file && path_is_file(o->file))
 		(void)file_read(o->file, YAML_MAX_SCALAR, &text, &unread);
 	if (o->is_secret || o->variable)
-		secret_add_setting("", strbuf_text(&text));
+		secret_add_setting("secret", strbuf_text(&text));
 	else
 		secret_add_parts(strbuf_text(&text));
 	strbuf_release(&text);

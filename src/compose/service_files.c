@@ -8,6 +8,7 @@
 #include "base/secret.h"
 #include "base/str.h"
 #include "base/word_list.h"
+#include "compose/mounted_secrets.h"
 
 enum { FOLDERS_DEEP = 2 };
 
@@ -83,8 +84,10 @@ int service_file_read(const struct service *s, const char *path, struct strbuf *
 	else
 		rc = err_set(e, CODE_FILE_READ, "'%s' is no file here",
 			     source ? source : path);
-	if (rc == 0)
+	if (rc == 0 && file_is_configuration(path))
 		secret_add_parts(strbuf_text(out));
+	else if (rc == 0)
+		secret_add_source_code(strbuf_text(out));
 	free(source);
 	return rc;
 }
@@ -94,7 +97,7 @@ struct folder_walk {
 	const char *ending;
 	struct text_list *out;
 	int left; /* entries that may still be looked at */
-	bool skips_libraries;
+	bool skips_libraries, lists_dotenv;
 };
 
 /* What is in a folder, sorted, without what is hidden. */
@@ -106,7 +109,8 @@ static void list_folder(struct folder_walk *w, const char *path, struct text_lis
 	/* NOLINTNEXTLINE(concurrency-mt-unsafe): the folder is open here only */
 	while (dir && w->left > 0 && (entry = readdir(dir))) {
 		w->left--;
-		if (entry->d_name[0] != '.')
+		if (entry->d_name[0] != '.' ||
+		    (w->lists_dotenv && str_starts(entry->d_name, ".env")))
 			text_list_add(out, entry->d_name);
 	}
 	if (dir)
@@ -190,32 +194,39 @@ static void walk_folder(struct folder_walk *w, const char *source, const char *t
 
 void folder_files_list(const char *dir, struct text_list *out)
 {
-	walk_folder(&(struct folder_walk){"", out, SERVICE_FOLDER_MAX, false}, dir, "",
-		    0);
+	walk_folder(&(struct folder_walk){"", out, SERVICE_FOLDER_MAX, false, false}, dir,
+		    "", 0);
+}
+
+static void walk_mount(struct folder_walk *w, const struct mount_map *m)
+{
+	if (m->kind != MOUNT_BIND || !m->source)
+		return;
+	if (is_regular(m->source) && str_ends(m->target, w->ending)) {
+		text_list_add(w->out, m->target);
+	} else if (!is_regular(m->source)) {
+		char *target = path_trimmed(m->target);
+
+		walk_folder(w, m->source, target, 0);
+		free(target);
+	}
 }
 
 static void walk_mounts(const struct service *s, const char *ending, bool skips_libraries,
 			struct text_list *out)
 {
-	struct folder_walk w = {ending, out, SERVICE_FOLDER_MAX, skips_libraries};
+	struct folder_walk w = {ending, out, SERVICE_FOLDER_MAX, skips_libraries, false};
 
 	for (size_t i = 0; i < s->files.len; i++)
 		if (str_ends(s->files.items[i].key, ending))
 			text_list_add(out, s->files.items[i].key);
-	for (size_t i = 0; s->map && i < s->spec.n_mounts; i++) {
-		const struct mount_map *m = &s->spec.mounts[i];
+	for (size_t i = 0; s->map && i < s->spec.n_mounts; i++)
+		walk_mount(&w, &s->spec.mounts[i]);
+}
 
-		if (m->kind != MOUNT_BIND || !m->source)
-			continue;
-		if (is_regular(m->source) && str_ends(m->target, ending)) {
-			text_list_add(out, m->target);
-		} else if (!is_regular(m->source)) {
-			char *target = path_trimmed(m->target);
-
-			walk_folder(&w, m->source, target, 0);
-			free(target);
-		}
-	}
+void mount_own_files_list(const struct mount_map *m, struct text_list *out)
+{
+	walk_mount(&(struct folder_walk){"", out, SERVICE_FOLDER_MAX, true, true}, m);
 }
 
 void service_files_list(const struct service *s, const char *ending,

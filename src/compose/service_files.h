@@ -41,6 +41,8 @@ void service_files_list(const struct service *s, const char *ending,
 
 /* All of them but installed libraries, such as node_modules. These do not use up the limit. */
 void service_own_files_list(const struct service *s, struct text_list *out);
+/* The same of one mount, with .env and the like. */
+void mount_own_files_list(const struct mount_map *m, struct text_list *out);
 
 /* Likewise all files of a folder of this machine, as paths from it. */
 void folder_files_list(const char *dir, struct text_list *out);

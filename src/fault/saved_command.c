@@ -18,7 +18,7 @@ static char *saved_command_format(const char *command, const char *written)
 
 char *saved_command_new(const char *command)
 {
-	char *written = secret_as_written(command), *saved;
+	char *written = secret_unexpanded(command), *saved;
 
 	if (strcmp(written, command) == 0)
 		return written;
@@ -38,12 +38,15 @@ char *saved_command_expand(const char *saved, struct err *e)
 	const char *written = strchr(saved, '\n');
 	char *command, *again;
 
-	if (!written || !str_starts(saved, AS_WRITTEN))
+	if (!written || !str_starts(saved, AS_WRITTEN)) {
+		secret_add_typed(saved, saved);
 		return xstrdup(saved);
+	}
+	secret_add_text(written);
 	command = secret_scan_text(&scan, ++written);
 	again = saved_command_format(command ? command : "", written);
 	if (command && strcmp(again, saved) == 0) {
-		secret_add(command, written);
+		secret_add_typed(command, written);
 	} else {
 		free(command);
 		command = NULL;

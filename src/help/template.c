@@ -309,6 +309,26 @@ static void template_add_build(const struct template_job *job, struct strbuf *ou
 		" build\n    - export KCHAOS_BUILD=no    # the container of kchaos has no BuildKit\n    - |\n      ");
 }
 
+/* One word for the shell, with variables for its secrets. */
+static void template_add_option_value(struct strbuf *out, const char *value)
+{
+	while (*value) {
+		const char *secret = strstr(value, JOB_SECRET_BEGIN);
+		char *plain = xstrndup(value,
+				       secret ? (size_t)(secret - value) : strlen(value));
+
+		if (*plain)
+			shell_append_quoted(out, plain);
+		free(plain);
+		if (!secret)
+			return;
+		secret += strlen(JOB_SECRET_BEGIN);
+		value = secret + strcspn(secret, " ");
+		strbuf_addf(out, "\"${%.*s:?}\"", (int)(value - secret), secret);
+		value += strlen(JOB_SECRET_END);
+	}
+}
+
 int template_gitlab(const struct template_job *job, struct strbuf *text, struct err *e)
 {
 	struct strbuf own = STRBUF_INIT;
@@ -324,7 +344,7 @@ int template_gitlab(const struct template_job *job, struct strbuf *text, struct 
 		strbuf_add(&own, option,
 			   blank ? (size_t)(blank + 1 - option) : strlen(option));
 		if (blank)
-			shell_append_quoted(&own, blank + 1);
+			template_add_option_value(&own, blank + 1);
 	}
 	return template_replace_step(text, "kchaos run minority-outage", &own, e);
 }

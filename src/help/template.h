@@ -54,6 +54,10 @@ void template_add_project(int nodes, const struct text_list *merge,
 			  struct strbuf *scenario);
 
 /* What a CI job runs. No text has a control character. */
+/* Around the name of a secret in the options of a job, as GitHub writes it. */
+#define JOB_SECRET_BEGIN "${{ secrets."
+#define JOB_SECRET_END   " }}"
+
 struct template_job {
 	bool is_check;
 	/* of the Compose file for `check`, or else of the scenario */

@@ -1,7 +1,7 @@
 /*
  * hunted_scenario.h - the user's scenario with a schedule instead of its own faults.
  *
- * `root` is the valid file as it was written, so variables stay variables. A run masks the secrets in its copy.
+ * `root` is the valid file as it was written, so variables stay variables. It has the secrets that stand in that file.
  * Pure. Owner: the caller. Threads: any. Fails: never.
  */
 #ifndef HUNT_HUNTED_SCENARIO_H

@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "compose/files.h"
+#include "compose/mounted_secrets.h"
 #include "compose/read.h"
 #include "compose/resolve.h"
 #include "nodes/choice.h"
@@ -175,6 +176,8 @@ struct compose *compose_parse(const char *path, const char *text, size_t len,
 	is_made = make_model(&f, plan, d);
 	if (!is_made && d && !plan->nodes && !plan->kafka)
 		advise_choice(&f, d);
+	for (size_t i = 0; is_made && i < f.compose->n_services; i++)
+		service_add_mounted_secrets(&f.compose->services[i]);
 	return files_close(&f, is_made);
 }
 

@@ -38,6 +38,10 @@ static const char *const commit_words[] = {[COMMIT_UNSEEN] = "unseen",
 static const char *const role_words[] = {"broker", "controller", NULL}; /* bit 0, bit 1 */
 static_assert(ROLE_BROKER == 1 && ROLE_CONTROLLER == 2, "in the order of role_words");
 
+/* It was put together before the Compose file, and so some credentials, were read. */
+#define TYPED(type, member) \
+	TEXT_SHOWN(#member, false, type, member, secret_hide_credentials)
+
 #define TOPIC(kind, member) MEMBER(kind, struct topic_plan, member)
 static const struct json_member topic_plan_rows[] = {
 	TOPIC(TEXT, name),
@@ -199,7 +203,7 @@ static const struct json_layout action_layout = {sizeof(struct action_plan),
 static const struct json_member expect_rows[] = {
 	EXPECT(TEXT, kind),
 	PARAMS_SHOWN(false, struct expect_plan, params, action_param_shown),
-	EXPECT(TEXT, text),
+	TYPED(struct expect_plan, text),
 	EXPECT(INT32, phase),
 	EXPECT(INT32, line),
 	MEMBER_END};
@@ -214,8 +218,8 @@ static const struct json_layout until_layout = {sizeof(struct until_plan), until
 static const struct json_member phase_plan_rows[] = {
 	PHASE(TEXT, name),
 	PHASE(TEXT, name_ru),
-	PHASE(TEXT, about),
-	PHASE(TEXT, about_ru),
+	TYPED(struct phase_plan, about),
+	TYPED(struct phase_plan, about_ru),
 	MEMBER_OPTIONAL(BOOL, struct phase_plan, is_optional),
 	MEMBER_OPTIONAL(BOOL, struct phase_plan, settles),
 	PHASE(INT64, for_ns),
@@ -293,8 +297,8 @@ static const struct json_member plan_rows[] = {
 	PLAN(TEXT, name),
 	PLAN(TEXT, title),
 	PLAN(TEXT, title_ru),
-	PLAN(TEXT, about),
-	PLAN(TEXT, about_ru),
+	TYPED(struct plan, about),
+	TYPED(struct plan, about_ru),
 	PLAN(TEXT, file),
 	PLAN(TEXT, compose),
 	PLAN(UINT64, seed),
@@ -322,7 +326,7 @@ static const struct json_member plan_rows[] = {
 	MEMBER_OPTIONAL(TEXT, struct plan, image),
 	PART_OPTIONAL("replace", struct plan, replace, &replace_layout),
 	MEMBER_OPTIONAL(TEXT, struct plan, client_names),
-	MEMBER_OPTIONAL(TEXT, struct plan, options),
+	TYPED(struct plan, options),
 	MEMBER_ROW("sets", SOME_LIST, true, offsetof(struct plan, sets.items),
 		   offsetof(struct plan, sets.len), &given_set_layout, NULL),
 	MEMBER_ROW("overrides", SOME_LIST, true, offsetof(struct plan, overrides.items),

@@ -2,7 +2,6 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "base/secret.h"
 #include "base/str.h"
 #include "scenario/script_servers.h"
 
@@ -14,7 +13,6 @@
 enum { SCRIPT_BYTES = 128 * 1024, SCRIPT_MATCHES = 16, SCRIPT_GROUPS = 8 };
 
 #define TOPIC_NAME   "([a-z][a-z0-9._-]{0,99})"
-#define SECRET_NAME  "(password|passwd|secret|token|(api|access|secret).?key)[= ]"
 #define QUOTED_TOPIC "[\"']" TOPIC_NAME "[\"']"
 
 static const char *const topic_patterns[] = {
@@ -197,25 +195,6 @@ int script_check_present(const char *command, struct err *e)
 			files.items[0]);
 	text_list_release(&files);
 	return rc;
-}
-
-char *script_hide_secrets(const char *command)
-{
-	static const char *const patterns[] = {
-		SECRET_NAME "([^\"' ;$-][^ ;]*)", SECRET_NAME "'([^']+)'",
-		SECRET_NAME "\"([^\"$]+)\"", "://[^:/ ]+:([^@ $]+)@"};
-	struct text_list values = {0};
-	char *masked;
-
-	for (size_t i = 0; i < ARRAY_LEN(patterns); i++)
-		script_find_all(command, patterns[i], &values);
-	for (size_t i = 0; i < values.len; i++)
-		secret_add(values.items[i], NULL);
-	text_list_release(&values);
-	masked = secret_mask_output(command);
-	if (strcmp(masked, command) != 0)
-		secret_add(command, masked);
-	return masked;
 }
 
 bool script_names_workload(const char *file)

@@ -27,8 +27,6 @@ struct script_source {
 void script_source_read(struct script_source *out, const char *command, const char *dir);
 /* Fails for "python3 FILE" and the like, if this folder has no such file. */
 int script_check_present(const char *command, struct err *e);
-/* Makes "PASSWORD=x" and "--token x" known as secrets, and returns the command without them. Caller frees. */
-char *script_hide_secrets(const char *command);
 /* May a workload have this name of a file? Takes NULL. */
 bool script_names_workload(const char *file);
 /* Adds what the text of a command's scripts says. */

@@ -137,7 +137,7 @@ static char *request_body_of(struct build *b, const struct ynode *map,
 	body = b->src->trust_files ? NULL : body_file_read(path, &e);
 	shown = xasprintf("@%s", name);
 	if (body)
-		secret_add(body, shown);
+		secret_add_typed(body, shown);
 	else if (e.code)
 		diags_report(b->diags, CODE_WRONG_VALUE, ynode_get(map, "body_file"),
 			     "%s", e.msg);

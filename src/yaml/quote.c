@@ -42,19 +42,30 @@ void yaml_add_quoted(struct strbuf *out, const char *text)
 	strbuf_addch(out, '"');
 }
 
+void yaml_add_scalar(struct strbuf *out, const char *text)
+{
+	if (yaml_needs_escapes(text)) {
+		yaml_add_quoted(out, text);
+		return;
+	}
+	strbuf_addch(out, '\'');
+	for (; *text; text++) {
+		if (*text == '\'')
+			strbuf_addch(out, *text);
+		strbuf_addch(out, *text);
+	}
+	strbuf_addch(out, '\'');
+}
+
 void yaml_add_literal(struct strbuf *out, const char *text)
 {
 	struct strbuf doubled = STRBUF_INIT;
-	bool has_escapes = yaml_needs_escapes(text);
 
 	for (; *text; text++) {
-		if (*text == '$' || (*text == '\'' && !has_escapes))
+		if (*text == '$')
 			strbuf_addch(&doubled, *text);
 		strbuf_addch(&doubled, *text);
 	}
-	if (has_escapes)
-		yaml_add_quoted(out, strbuf_text(&doubled));
-	else
-		strbuf_addf(out, "'%s'", strbuf_text(&doubled));
+	yaml_add_scalar(out, strbuf_text(&doubled));
 	strbuf_release(&doubled);
 }

@@ -10,7 +10,10 @@ bool yaml_needs_escapes(const char *text);
 /* In double quotes. */
 void yaml_add_quoted(struct strbuf *out, const char *text);
 
-/* In single quotes where that is possible, and so that no variable is replaced in it. */
+/* In single quotes where that is possible. */
+void yaml_add_scalar(struct strbuf *out, const char *text);
+
+/* The same, so that no variable is replaced in it. */
 void yaml_add_literal(struct strbuf *out, const char *text);
 
 #endif

@@ -334,14 +334,19 @@ void parse_finish_map(struct ynode *map, struct diags *d)
 /* ---- secret values ---- */
 
 /* The byte of the source where a character of a line stands. */
-static size_t offset_of(const struct source *s, size_t line, size_t col)
+static size_t offset_of(const struct source *s, struct yaml_cursor *c, size_t line,
+			size_t col)
 {
 	size_t len;
 	const char *text = source_line(s, line, &len);
 
 	if (line > s->n_lines)
 		return s->len;
-	return (size_t)(text - s->text) + utf8_skip(text, len, col - 1);
+	if (c->line != line || c->col > col)
+		*c = (struct yaml_cursor){line, 1, 0};
+	c->bytes += utf8_skip(text + c->bytes, len - c->bytes, col - c->col);
+	c->col = col;
+	return (size_t)(text - s->text) + c->bytes;
 }
 
 static bool yaml_char_is_space(char c)
@@ -363,19 +368,30 @@ static void overwrite(char *p, size_t n)
 	}
 }
 
-static void hide_one(struct yaml_doc *doc, const struct ynode *n)
+struct yaml_bytes ynode_bytes(const struct yaml_doc *doc, const struct ynode *scalar,
+			      struct yaml_cursor *cursor)
 {
-	struct source *s = &doc->source;
-	size_t from = offset_of(s, n->pos.line, n->pos.col);
-	size_t to = offset_of(s, n->end_line, n->end_col);
+	const struct source *s = &doc->source;
+	size_t from, to;
 
+	if (!scalar->end_line) /* it was not read, but made */
+		return (struct yaml_bytes){0};
+	from = offset_of(s, cursor, scalar->pos.line, scalar->pos.col);
+	to = offset_of(s, cursor, scalar->end_line, scalar->end_col);
 	while (to > from &&
 	       yaml_char_is_space(s->text[to - 1])) /* a block ends with its lines */
 		to--;
-	if (to <= from)
+	return (struct yaml_bytes){from, to};
+}
+
+static void hide_one(struct yaml_doc *doc, const struct ynode *n)
+{
+	struct yaml_bytes at = ynode_bytes(doc, n, &(struct yaml_cursor){0});
+
+	if (at.to <= at.from)
 		return;
-	overwrite(s->text + from, to - from);
-	*GROW(doc->hidden, doc->n_hidden) = (struct yaml_hidden){from, to};
+	overwrite(doc->source.text + at.from, at.to - at.from);
+	*GROW(doc->hidden, doc->n_hidden) = at;
 }
 
 void yaml_hide(struct yaml_doc *doc, const struct ynode *scalar)
@@ -388,7 +404,7 @@ void yaml_hide(struct yaml_doc *doc, const struct ynode *scalar)
 
 static int compare_hidden(const void *a, const void *b)
 {
-	const struct yaml_hidden *x = a, *y = b;
+	const struct yaml_bytes *x = a, *y = b;
 
 	return x->from < y->from ? -1 : x->from > y->from;
 }
@@ -402,7 +418,7 @@ char *yaml_text_to_show(struct yaml_doc *doc)
 	if (doc->n_hidden)
 		qsort(doc->hidden, doc->n_hidden, sizeof(*doc->hidden), compare_hidden);
 	for (size_t i = 0; i < doc->n_hidden; i++) {
-		const struct yaml_hidden *h = &doc->hidden[i];
+		const struct yaml_bytes *h = &doc->hidden[i];
 
 		if (h->from < done) /* hidden twice */
 			continue;

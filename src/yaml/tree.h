@@ -64,11 +64,14 @@ struct yentry {
 	struct ynode *value;
 };
 
+/* Of the source. */
+struct yaml_bytes {
+	size_t from, to;
+};
+
 struct yaml_doc {
 	struct source source;
-	struct yaml_hidden {
-		size_t from, to; /* bytes of the source */
-	} * hidden;              /* by yaml_hide() */
+	struct yaml_bytes *hidden; /* by yaml_hide() */
 	size_t n_hidden;
 	struct ynode *root;
 	struct ynode **nodes; /* all there are */
@@ -108,6 +111,13 @@ struct ynode *ynode_get(const struct ynode *map, const char *key);
 
 /* The node of the key itself, to point at it; else as ynode_get(). */
 const struct ynode *ynode_key(const struct ynode *map, const char *key);
+
+/* Where a scalar is written, with its anchor and quotes. The cursor begins zeroed; it saves reading a long line again. */
+struct yaml_cursor {
+	size_t line, col, bytes;
+};
+struct yaml_bytes ynode_bytes(const struct yaml_doc *doc, const struct ynode *scalar,
+			      struct yaml_cursor *cursor);
 
 /* A scalar's text before its variables were replaced. */
 const char *ynode_written(const struct ynode *n);

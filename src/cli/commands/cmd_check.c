@@ -24,6 +24,8 @@ struct check {
 	struct check_request request;
 	struct check_project project;
 	char *body, *method, *scenario;
+	/* that the scenario needs */
+	struct pair_list variables;
 };
 
 /* ---- files ---- */
@@ -189,7 +191,6 @@ static int check_read_header(struct check *c, const char *header, struct err *e)
 	const char *colon = strchr(header, ':');
 	const char *value = colon ? colon + 1 + strspn(colon + 1, " \t") : "";
 	struct text_pair pair;
-	char *variable;
 
 	if (!*value || colon == header)
 		return err_set(e, CODE_OPTION_VALUE,
@@ -197,11 +198,6 @@ static int check_read_header(struct check *c, const char *header, struct err *e)
 	pair = (struct text_pair){xstrndup(header, (size_t)(colon - header)),
 				  xstrdup(value)};
 	pair_list_set(&c->request.headers, pair.key, pair.value);
-	variable = check_header_variable(&pair);
-	if (variable) /* if this fails, the scenario reports the missing variable */
-		/* NOLINTNEXTLINE(concurrency-mt-unsafe): no thread runs yet */
-		(void)setenv(variable, value, 1);
-	free(variable);
 	free(pair.key);
 	free(pair.value);
 	return 0;
@@ -279,9 +275,12 @@ static char *check_write_scenario(struct check *c, const char *compose, struct e
 	text_list_add(&c->request.compose, compose);
 	text_list_copy(&c->request.compose, &c->cli->more_compose);
 	if (check_read_project(c, compose, e) == 0 &&
-	    check_text_write(&c->request, &text, e) == 0)
+	    check_text_write(&c->request, &text, e) == 0) {
+		written_scenario_refer(&text, &c->variables);
+		written_scenario_export(&c->variables);
 		path = written_scenario_save(c->cli, "kchaos-check", strbuf_text(&text),
 					     e);
+	}
 	strbuf_release(&text);
 	return path;
 }
@@ -311,6 +310,7 @@ static void check_save_path(void *arg, const struct plan *plan)
 	if ((r.found || users->was_slowed) &&
 	    written_scenario_may_replace("check", c->scenario) &&
 	    check_text_write(&r, &text, &ignored) == 0) {
+		written_scenario_refer(&text, &c->variables);
 		written_scenario_seal("check", strbuf_text(&text), &sealed);
 		(void)file_write_atomic(c->scenario, strbuf_text(&sealed), sealed.len,
 					&ignored);
@@ -329,6 +329,7 @@ static int check_run_scenario(struct check *c, struct err *e)
 		(void)fprintf(stderr, "wrote %s; to repeat or edit it: kchaos run %s%s\n",
 			      scenario, scenario,
 			      cli->sets.len ? ", with the same --set" : "");
+	written_scenario_name_variables(cli, scenario, &c->variables);
 	run.args = &scenario;
 	run.n_args = 1;
 	run.verifies_if_interrupted = true;
@@ -360,5 +361,6 @@ int command_check(const struct cli *cli, struct err *e)
 	text_list_release(&c.request.ignored);
 	text_list_release(&c.request.skipped);
 	pair_list_release(&c.request.headers);
+	pair_list_release(&c.variables);
 	return rc;
 }

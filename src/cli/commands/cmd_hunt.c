@@ -1,11 +1,12 @@
 /* cmd_hunt.c - `kchaos hunt`: a run without faults, the search, and the shrinking of what it finds. */
 #include "base/file.h"
 #include "base/mem.h"
-#include "base/secret.h"
 #include "cli/output/hunt_report.h"
 #include "cli/output/series_output.h"
+#include "cli/output/written_scenario.h"
 #include "cli/process/hunt_runs.h"
 #include "hunt/aims.h"
+#include "hunt/hunted_scenario.h"
 
 #include <inttypes.h>
 
@@ -61,31 +62,31 @@ static int hunt_rehearse(struct hunt_runs *h, struct hunt_summary *summary, stru
 	return code;
 }
 
-/* A run's own copy of its scenario has no secrets. `run`: the one that has failed. */
+/* `run`: the one that has failed. */
 static int hunt_save_example(const struct hunt_runs *h, const struct hunt_example *x,
 			     const struct loaded_run *run, struct err *e)
 {
 	const char *options = run->run.header.plan.options;
-	char *dir = hunt_run_dir(h, x->last_run), *copy = path_join(dir, "scenario.yaml");
+	char *scenario = hunted_scenario_text(h->doc.root, &h->space, &x->schedule,
+					      h->seed);
 	char *rate = hunt_example_rate(x);
-	struct strbuf text = STRBUF_INIT, scenario = STRBUF_INIT;
-	int rc = file_read(copy, SIZE_MAX / 2, &scenario, e);
+	struct strbuf text = STRBUF_INIT;
+	struct pair_list variables = {0};
+	int rc;
 
 	strbuf_addf(&text, "# Found by `kchaos hunt`. It %s.\n", rate);
 	if (options)
 		strbuf_addf(&text, "# Run it with%.*s\n", (int)strcspn(options, "\r\n"),
 			    options);
-	if (strstr(strbuf_text(&scenario), SECRET_MASK))
-		strbuf_addstr(&text, "# Secrets are masked as " SECRET_MASK
-				     ". Put them back, or use variables.\n");
-	strbuf_addstr(&text, strbuf_text(&scenario));
+	strbuf_addstr(&text, scenario);
+	written_scenario_refer(&text, &variables);
+	rc = file_write_atomic(h->file, strbuf_text(&text), text.len, e);
 	if (rc == 0)
-		rc = file_write_atomic(h->file, strbuf_text(&text), text.len, e);
-	strbuf_release(&scenario);
+		written_scenario_name_variables(&h->cli, h->file, &variables);
+	pair_list_release(&variables);
 	strbuf_release(&text);
 	free(rate);
-	free(copy);
-	free(dir);
+	free(scenario);
 	return rc;
 }
 

@@ -22,6 +22,7 @@
 #include "kafka/oauth/renewal.h"
 #include "record/writer.h"
 #include "run/run.h"
+#include "scenario/secrets.h"
 
 #include <inttypes.h>
 
@@ -140,6 +141,15 @@ static void cmd_run_forget_hosts(const struct opened *o, bool was_noted)
 		hosts_forget(t->project);
 }
 
+/* Only now are the secrets of all files known. */
+static void cmd_run_hide_secrets(struct plan *plan)
+{
+	char *text = scenario_without_secrets(plan->file_text);
+
+	free(plan->file_text);
+	plan->file_text = text;
+}
+
 static int cmd_run_prepare(const struct cli *cli, struct plan *plan, struct attempts *a,
 			   struct err *e)
 {
@@ -150,6 +160,7 @@ static int cmd_run_prepare(const struct cli *cli, struct plan *plan, struct atte
 		a->dir = run_dir_of_options(cli, plan->name);
 	}
 	plan->seed = a->seed;
+	cmd_run_hide_secrets(plan);
 	return record_make_dir(a->dir, e);
 }
 

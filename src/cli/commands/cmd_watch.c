@@ -135,22 +135,6 @@ static int watch_add_load(const struct cli *cli, struct cluster *c, struct strbu
 	return 0;
 }
 
-/* One that seems to hold a secret is passed in a variable, whose value is written nowhere. */
-static void watch_add_command(const char *command, struct strbuf *out)
-{
-	static const char *const signs[] = {"token", "pass",       "secret", "key",
-					    "auth",  "credential", "://"};
-
-	for (size_t i = 0; i < ARRAY_LEN(signs); i++)
-		if (str_mentions(command, signs[i])) {
-			/* NOLINTNEXTLINE(concurrency-mt-unsafe): there is no other thread yet */
-			(void)setenv("KCHAOS_MAINTENANCE", command, 1);
-			strbuf_addstr(out, "${KCHAOS_MAINTENANCE:?the command}");
-			return;
-		}
-	yaml_add_literal(out, command);
-}
-
 static void watch_add_waits(const struct cli *cli, struct strbuf *out)
 {
 	enum { PHASE_MOST_S = 24 * 3600 };
@@ -191,7 +175,7 @@ static void watch_add_phases(const struct cli *cli, struct strbuf *out)
 		strbuf_addstr(
 			out,
 			"  - name: before\n    for: 3s\n  - name: maintenance\n    do:\n      - maintenance: ");
-		watch_add_command(strbuf_text(&command), out);
+		yaml_add_literal(out, strbuf_text(&command));
 	} else {
 		strbuf_addstr(out, "  - name: watching");
 	}
@@ -247,15 +231,21 @@ static char *watch_write_scenario(const struct cli *cli, struct strbuf *sealed,
 				    ? external_open(&plan.external, &plan.client, e)
 				    : NULL;
 	struct strbuf text = STRBUF_INIT;
+	struct pair_list variables = {0};
 	char *path = NULL;
 
 	if (c && watch_add_scenario(cli, c, &text, e) == 0) {
+		written_scenario_refer(&text, &variables);
 		written_scenario_seal("watch", strbuf_text(&text), sealed);
 		path = written_scenario_save(cli, "kchaos-watch", strbuf_text(&text), e);
 	}
 	strbuf_release(&text);
 	cluster_free(c);
 	plan_release(&plan);
+	written_scenario_export(&variables);
+	if (path)
+		written_scenario_name_variables(cli, path, &variables);
+	pair_list_release(&variables);
 	return path;
 }
 

@@ -5,16 +5,19 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/secret.h"
+#include "base/secret_variables.h"
 #include "base/shipped.h"
 #include "base/str.h"
 #include "cli/open/check_project.h"
 #include "cli/open/open.h"
 #include "cli/open/project_folder.h"
 #include "cli/output/check_text.h"
+#include "cli/output/written_scenario.h"
 #include "compose/build.h"
 #include "nodes/load.h"
 #include "scenario/body_file.h"
-#include "scenario/secrets.h"
+#include "scenario/texts.h"
 #include "yaml/quote.h"
 
 enum { JOB_FILE_MAX = 256 * 1024 };
@@ -108,21 +111,39 @@ static int ci_read_header(const char *header, struct pair_list *out, struct err 
 {
 	size_t len = strcspn(header, ":");
 	const char *value = header + len + strspn(header + len, ": ");
-	char *name = xstrndup(header, len);
-	int rc = 0;
+	char *name;
 
 	if (!len || !*value)
-		rc = err_set(e, CODE_OPTION_VALUE,
-			     "option '--header' must be 'Name: value'");
-	else if (!header_is_public(name, value))
-		rc = err_set(
-			e, CODE_OPTION_VALUE,
-			"header '%.100s' may be a secret, so it is not written into the job: omit it, and add it there from a secret of your CI system",
-			name);
-	else
-		pair_list_set(out, name, value);
+		return err_set(e, CODE_OPTION_VALUE,
+			       "option '--header' must be 'Name: value'");
+	name = xstrndup(header, len);
+	pair_list_set(out, name, value);
 	free(name);
-	return rc;
+	return 0;
+}
+
+static void ci_refer_to_credential(void *variables, const char *name, const char *value,
+				   struct strbuf *out)
+{
+	strbuf_addf(out, JOB_SECRET_BEGIN "%s" JOB_SECRET_END,
+		    secret_variable_add(variables, "secret", name, value));
+}
+
+/* Caller frees. */
+static char *ci_refer_to_header(struct pair_list *variables, const char *header)
+{
+	char *name = xstrndup(header, strcspn(header, ":")), *text;
+	const char *value = header + strlen(name) + strspn(header + strlen(name), ": ");
+	const char *secret = value + secret_variable_scheme_length(value);
+
+	if (header_is_public(name, value))
+		text = xstrdup(header);
+	else
+		text = xasprintf("%.*s" JOB_SECRET_BEGIN "%s" JOB_SECRET_END,
+				 (int)(secret - header), header,
+				 secret_variable_add(variables, "header", name, secret));
+	free(name);
+	return text;
 }
 
 static int ci_check_value(size_t option, const char *value, struct err *e)
@@ -144,19 +165,22 @@ static int ci_add_option(struct init_ci *ci, size_t option, const char *value,
 			 struct err *e)
 {
 	bool is_body_file = option == OPTION_BODY && *value == '@';
-	char *path = NULL;
+	char *shown;
 
-	if (is_body_file || option == OPTION_COMPOSE || option == OPTION_CLIENT_CONFIG) {
-		path = ci_path(ci, value + is_body_file, e);
-		if (!path)
-			return -1;
-	} else if (ci_check_value(option, value, e) < 0) {
+	if (is_body_file || option == OPTION_COMPOSE || option == OPTION_CLIENT_CONFIG)
+		shown = ci_path(ci, value + is_body_file, e);
+	else if (ci_check_value(option, value, e) < 0)
+		shown = NULL;
+	else if (option == OPTION_HEADER)
+		shown = ci_refer_to_header(&ci->secrets, value);
+	else
+		shown = secret_replace_credentials(value, ci_refer_to_credential,
+						   &ci->secrets);
+	if (!shown)
 		return -1;
-	}
 	*GROW(ci->job.options.items, ci->job.options.len) = xasprintf(
-		"--%s %s%s", cli_options[option].name, is_body_file ? "@" : "",
-		path ? path : value);
-	free(path);
+		"--%s %s%s", cli_options[option].name, is_body_file ? "@" : "", shown);
+	free(shown);
 	return 0;
 }
 
@@ -396,6 +420,7 @@ int init_ci_write_jobs(struct init_ci *ci, const char *scenario, const char *tex
 {
 	struct template_job *job = &ci->job;
 	struct strbuf check = STRBUF_INIT;
+	struct pair_list variables = {0};
 	int rc;
 
 	job->profiles = ci->cli->value[OPTION_PROFILE];
@@ -403,9 +428,14 @@ int init_ci_write_jobs(struct init_ci *ci, const char *scenario, const char *tex
 	rc = job->path ? ci_add_options(ci, e) : -1;
 	if (rc == 0 && job->is_check)
 		rc = ci_check_text(ci, &check, e);
+	if (rc == 0 && job->is_check) {
+		written_scenario_refer(&check, &variables);
+		written_scenario_export(&variables);
+	}
 	if (rc == 0 && ci->compose)
 		rc = ci_validate(ci, job->is_check ? strbuf_text(&check) : text, e);
 	strbuf_release(&check);
+	pair_list_release(&variables);
 	if (rc < 0 || ci_read_shipped("docs/ci/github.yml", github, e) < 0 ||
 	    ci_read_shipped("docs/ci/gitlab.yml", gitlab, e) < 0 ||
 	    ci_name_action(ci, github, e) < 0 || template_github(job, github, e) < 0)
@@ -433,6 +463,12 @@ void init_ci_print(const struct init_ci *ci)
 	if (ci->job.is_check && !cli->count[OPTION_URL] && !cli->count[OPTION_TOPIC])
 		(void)printf(
 			"if the application writes no records by itself, the jobs need --url or --topic, as 'kchaos check' does\n");
+	for (size_t i = 0; i < ci->secrets.len; i++)
+		(void)printf(
+			"%s %s%s",
+			i ? ","
+			  : "the jobs take these from the secrets of your CI; set them there:",
+			ci->secrets.items[i].key, i + 1 == ci->secrets.len ? "\n" : "");
 	if (ci->has_dotenv)
 		(void)printf("if .env is not committed, set its variables in the jobs\n");
 	(void)printf(
@@ -448,4 +484,5 @@ void init_ci_release(struct init_ci *ci)
 	FREE_TEXTS(ci->root, ci->compose, ci->job.path);
 	text_list_release(&ci->job.options);
 	text_list_release(&ci->job.files);
+	pair_list_release(&ci->secrets);
 }

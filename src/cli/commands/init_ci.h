@@ -22,6 +22,8 @@ struct init_ci {
 	/* the GitHub job has a placeholder for the repository of kchaos */
 	bool lacks_repository;
 	struct template_job job;
+	/* the variables that its options refer to */
+	struct pair_list secrets;
 };
 
 /* For other templates: refuses the options that only go into a job. */

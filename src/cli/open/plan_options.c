@@ -2,6 +2,7 @@
 
 #include "base/harmless.h"
 #include "base/mem.h"
+#include "base/secret.h"
 #include "base/shell_word.h"
 #include "base/word_list.h"
 #include "cli/open/hosts.h"
@@ -9,7 +10,6 @@
 #include "cli/open/replace_option.h"
 #include "kafka/oauth/token.h"
 #include "model/plan/client_kind.h"
-#include "scenario/script_source.h"
 
 /* Those of the command line take the place of the scenario's own. */
 static int cli_apply_hosts(const struct cli *cli, struct plan *plan, struct err *e)
@@ -98,7 +98,7 @@ void cli_save_options(const struct cli *cli, struct plan *plan)
 		shell_append_quoted(&text, cli->value[noted[i]]);
 	}
 	for (size_t i = 0; i < cli->programs.len; i++) {
-		char *masked = script_hide_secrets(cli->programs.items[i]);
+		char *masked = secret_hide_credentials(cli->programs.items[i]);
 
 		strbuf_addstr(&text, " --program ");
 		shell_append_quoted(&text, masked);

@@ -128,7 +128,6 @@ static void program_add_workload(const char *name, const char *command, const ch
 		strbuf_addf(&whole, "export %s=$KCHAOS_BOOTSTRAP; ",
 			    s->variables.items[i]);
 	strbuf_addstr(&whole, command);
-	free(script_hide_secrets(strbuf_text(&whole)));
 	strbuf_addf(out, "  %s:\n    program: ", name);
 	yaml_add_literal(out, strbuf_text(&whole));
 	strbuf_release(&whole);

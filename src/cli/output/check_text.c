@@ -4,7 +4,6 @@
 #include "base/str.h"
 #include "model/plan/request_id.h"
 #include "scenario/script_source.h"
-#include "scenario/secrets.h"
 #include "yaml/quote.h"
 
 #include <ctype.h>
@@ -197,30 +196,12 @@ char *check_capitals(const char *text)
 	return copy;
 }
 
-char *check_header_variable(const struct text_pair *header)
-{
-	char *name = check_capitals(header->key);
-	char *variable = header_is_public(header->key, header->value)
-				 ? NULL
-				 : xasprintf("KCHAOS_HEADER_%s", name);
-
-	free(name);
-	return variable;
-}
-
 static void check_add_headers(const struct pair_list *headers, struct strbuf *out)
 {
 	for (size_t i = 0; i < headers->len; i++) {
-		char *variable = check_header_variable(&headers->items[i]);
-
 		check_add_value(out, i ? "      " : "    headers:\n      ",
 				headers->items[i].key, ": ");
-		if (variable)
-			strbuf_addf(out, "'${%s:?set it to the value of this header}'\n",
-				    variable);
-		else
-			check_add_value(out, "", headers->items[i].value, "\n");
-		free(variable);
+		check_add_value(out, "", headers->items[i].value, "\n");
 	}
 }
 

@@ -52,10 +52,7 @@ bool check_finds_path(const struct check_request *r);
 /* "X-Key" becomes "X_KEY". Takes NULL. Caller frees. */
 char *check_capitals(const char *text);
 
-/* A header may be a credential, so the scenario takes its value from this variable. NULL: it stands in the file.
- * Caller frees. */
-char *check_header_variable(const struct text_pair *header);
-
+/* It has the credentials of the options; see written_scenario_refer(). */
 int check_text_write(const struct check_request *r, struct strbuf *out, struct err *e);
 
 /* Has the scenario a replay? */

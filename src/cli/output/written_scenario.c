@@ -3,10 +3,40 @@
 #include "base/crc32c.h"
 #include "base/file.h"
 #include "base/mem.h"
+#include "scenario/secrets.h"
 
 #include <inttypes.h>
 
 enum { WRITTEN_FILE_MAX = 16 << 20 };
+
+void written_scenario_refer(struct strbuf *text, struct pair_list *variables)
+{
+	char *referring = scenario_with_variables(strbuf_text(text), variables);
+
+	strbuf_clear(text);
+	strbuf_addstr(text, referring);
+	free(referring);
+}
+
+/* If this fails, the scenario reports the missing variable. */
+void written_scenario_export(const struct pair_list *variables)
+{
+	for (size_t i = 0; i < variables->len; i++)
+		/* NOLINTNEXTLINE(concurrency-mt-unsafe): no thread runs yet */
+		(void)setenv(variables->items[i].key, variables->items[i].value, 1);
+}
+
+void written_scenario_name_variables(const struct cli *cli, const char *what,
+				     const struct pair_list *variables)
+{
+	if (!variables->len || cli->count[OPTION_QUIET] || cli->count[OPTION_JSON])
+		return;
+	(void)fprintf(stderr, "%s has variables instead of secrets; to run it, set",
+		      what);
+	for (size_t i = 0; i < variables->len; i++)
+		(void)fprintf(stderr, "%s %s", i ? "," : "", variables->items[i].key);
+	(void)fputc('\n', stderr);
+}
 
 void written_scenario_seal(const char *command, const char *text, struct strbuf *out)
 {

@@ -198,7 +198,7 @@ static int oauth_read_endpoint(struct oauth_reader *r, const char *url,
 			"the token endpoint requires a client's id and secret: set "
 			"clientId and clientSecret in sasl.jaas.config, or get the "
 			"token with " OAUTH_COMMAND_KEY);
-	secret_add(c->client_secret, NULL);
+	secret_add(c->client_secret, "client_secret");
 	return oauth_read_trust(r, c, e);
 }
 

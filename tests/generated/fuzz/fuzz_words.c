@@ -2,7 +2,7 @@
  * The small readings of text, one by the input's first byte: units, instants, the stamp of a record,
  * rows of ledgers, .env files, listeners, command lines, ports, the reason in a log, values of
  * records, options of volumes, members of a quorum, properties files, ids of requests, scripts and their output,
- * what is printed.
+ * what is printed, credentials.
  */
 #include "kit.h"
 
@@ -11,6 +11,7 @@
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/properties.h"
+#include "base/secret.h"
 #include "base/server_list.h"
 #include "base/str.h"
 #include "cluster/docker_cluster.h"
@@ -350,11 +351,32 @@ static void printed(const char *text, size_t n)
 	strbuf_release(&out);
 }
 
+static void put_back(UNUSED void *arg, UNUSED const char *name, const char *value,
+		     struct strbuf *out)
+{
+	strbuf_addstr(out, value);
+}
+
+/* The credentials and what is between them make up the text. */
+static void credentials(const char *text, UNUSED size_t n)
+{
+	char *again;
+
+	secret_add_typed(text, text);
+	secret_add_parts(text);
+	again = secret_replace_credentials(text, put_back, NULL);
+	MUST(strcmp(again, text) == 0);
+	free(again);
+	free(secret_mask_output(text));
+	free(secret_mask_unparsed(text));
+	secret_forget_all();
+}
+
 static words_fn *const readers[] = {
 	units,       compose_units, instants,        stamps,      rows,
 	dotenv,      addresses,     ports,           causes,      values,
 	volumes,     quorums,       properties,      dockerfiles, dockerignores,
-	request_ids, scripts,       bootstrap_lists, printed};
+	request_ids, scripts,       bootstrap_lists, printed,     credentials};
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

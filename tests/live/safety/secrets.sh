@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A marker stands in every place that takes text, and is searched for in every output.
-# Covers: src/base/secret src/base/harmless src/record/
+# Covers: src/base/secret src/base/harmless src/record/ src/scenario/secret src/compose/mounted_secrets
 # shellcheck disable=SC2016,SC2317
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
@@ -16,6 +16,10 @@ export OUT=$work/out GITHUB_ACTIONS=true GITHUB_STEP_SUMMARY=$work/out/summary
 echo 'DOTENV=MARKER-dotenv' >.env
 echo 'FROM_FILE=MARKER-env-file' >node.env
 echo 'MARKER-secret-file' >secret.txt
+echo 'MAPS=MARKER-mounted-env' >mounted.env
+printf '%s\n' '[partner]' 'password = MARKER-mounted-ini' >settings.ini
+echo 'payment = None' >app.py
+chmod a+r mounted.env settings.ini app.py
 printf '%s\n' security.protocol=PLAINTEXT ssl.key.password=MARKER-client-file >client.properties
 echo 'services: {kafka1: {environment: [OVER=MARKER-override]}}' >compose.override.yaml
 cat >compose.yaml <<'END'
@@ -32,6 +36,7 @@ services:
     healthcheck: {test: "true --login MARKER-health", interval: 1h}
     configs: [{source: users, target: /tmp/users}]
     secrets: [file, variable]
+    volumes: ["./mounted.env:/app/.env:ro", "./settings.ini:/app/settings.ini:ro", "./app.py:/app/app.py:ro"]
     environment:
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller
@@ -53,6 +58,7 @@ services:
       E: ${WORD}
       F: ${DIGIT}
       G: controller
+      H: MARKER/p@ss
       V2:
       lower.case: MARKER-lower
       BLOCK: |
@@ -75,8 +81,8 @@ secrets:
   variable: {environment: V4}
 END
 cat >scenario.yaml <<'END'
-name: secrets
-about: about ${V5}
+name: secrets   # password=MARKER-comment-2
+about: about ${V5}, with token=MARKER-about
 question: question ${V6}
 cluster:
   compose: compose.yaml
@@ -87,15 +93,19 @@ workloads:
   writer: {produce: kafka, rate: 10/s, late_after: 5s, config: {sasl.password: "${V9}", ssl.key.password: MARKER-config}}
   shell: {ask: command, command: "echo ${V10} ${WORD}", contains: "${V10}", every: 500ms, timeout: 5s, late_after: 5s}
   web: {ask: http, url: "http://127.0.0.1:${WEB}/${V11}?a=${V12}", method: POST, body: "${V13}", status: 501, every: 500ms, timeout: 5s, late_after: 5s}
+  typed: {ask: http, url: "http://127.0.0.1:${WEB}/?api_key=MARKER-query", method: POST, body: '{"password": "MARKER-body"}', status: 501, every: 500ms, timeout: 5s, late_after: 5s}
+setup:
+  - run: echo MARKER-default ${UNSET:-MARKER-default-2} -u me:MARKER-user >typed; ADMIN_TOKEN=MARKER-setup true
 phases:
   - name: print
     do:
       - note: note ${V14}
       - command: {run: "echo ${V15} | tee received", undo: "echo ${V16} | tee undone"}
       - command: {run: "cp -r $$XDG_STATE_HOME $$OUT/state"}
-      - command: {on: kafka1, run: "(env; cat /tmp/users /run/secrets/*; echo) | tee /proc/1/fd/1"}
+      - command: {on: kafka1, run: "(env; cat /tmp/users /run/secrets/* /app/.env /app/*; echo) | tee /proc/1/fd/1"}
+      - command: {on: kafka1, run: "(echo $$H | sed s,/,%2F,; printf shop:$$H | base64) | tee /proc/1/fd/1"}
     for: 1s
-expect: [lost: 0]
+expect: [lost: 0, invariant: {run: "true --password MARKER-invariant"}]
 questions:
   - {id: a, ask: "ask ${V17}", answer: [settings]}
 END
@@ -108,7 +118,7 @@ phases:
   - name: fail
     do:
       - command: {run: "cat client.properties; cp -r $$XDG_STATE_HOME $$OUT/adopt-state"}
-      - command: {on: kafka1, run: "env >/proc/1/fd/1; echo $$C ${V18}; exit 7"}
+      - command: {on: kafka1, run: "(env; cat /app/.env /run/secrets/file) >/proc/1/fd/1; echo $$C ${V18}; exit 7"}
     for: 1s
 END
 sed 's|- note: .*|- restart: {node: kafka1, config: {a.b: MARKER-restart, c.d: "${V19}"}}|' scenario.yaml >restart.yaml
@@ -134,8 +144,9 @@ keep() {
 	[[ $rc =~ ^[$want]$ ]] || is "$rc" "$want" "$name" || not_ok "kchaos $*"
 }
 
+# Also in Base64, behind 0, 1 and 2 other bytes.
 has_no_marker() {
-	grep -ra MARKER "$OUT" "$XDG_STATE_HOME" | cut -c1-300 | sed 's/^/# /'
+	grep -raE 'MARKER|TUFSS0VS|1BUktFU|NQVJLRV' "$OUT" "$XDG_STATE_HOME" | cut -c1-300 | sed 's/^/# /'
 	[ "${PIPESTATUS[0]}" = 1 ]
 }
 
@@ -154,6 +165,9 @@ keep 0 compare "$OUT/run" "$OUT/adopt"
 check "no output has a marker" has_no_marker
 check "commands got the values" test "$(cat received undone | xargs)" = "$V15 $V16"
 check "the server got the values" grep -qF "/$V11?a=$V12" web.log
+check "and those that were typed" test "$(grep -c 'api_key=MARKER-query' web.log)" -gt 0 -a "$(cat typed)" = 'MARKER-default MARKER-default-2 -u me:MARKER-user'
+check "source code stays readable" grep -qF 'payment = None' "$OUT/run/logs/kafka1.log"
+check "Base64 is masked" grep -qF 'c2hvcDp***' "$OUT/run/logs/kafka1.log"
 check "a command is recorded as written" grep -qF 'echo ${V10} ${WORD}' "$OUT/run/run.json"
 check "the undo journal has it as written" grep -rqF '${V16}' "$OUT/state"
 check "the node's log is masked" grep -qF 'FROM_FILE=***' "$OUT/run/logs/kafka1.log"

@@ -36,6 +36,21 @@ check "the scenario is valid with the header's variable" env KCHAOS_HEADER_X_KEY
 "$KCHAOS" validate kchaos-check.yaml >out 2>&1
 check "and names it if it is missing" says KCHAOS_HEADER_X_KEY
 
+cat >>compose.yaml <<'YAML'
+  api: {image: api, environment: {DB_PASSWORD: "${DB_PASSWORD:-MARKER-default}"}}
+YAML
+API_KEY=MARKER-query try --url 'http://api:8080/pay?api_key=MARKER-query' --body '{"id": "{id}", "password": "MARKER-body"}' \
+	--setup 'db:login MARKER-default' --setup 'ADMIN_TOKEN=MARKER-setup true' --invariant 'curl -u me:MARKER-user api'
+check "credentials in options are written and printed nowhere" test -z "$(grep -rl MARKER . | grep -vx ./compose.yaml)"
+check "their variables are named" says 'set KCHAOS_SECRET_DB_PASSWORD, KCHAOS_SECRET_ADMIN_TOKEN, API_KEY, KCHAOS_SECRET_PASSWORD, KCHAOS_SECRET_PASSWORD_2'
+check "and the run goes on with them" says K401
+try --url http://shop:MARKER@api:8080/pay --body '{id}'
+check "a URL with a password is refused" says 'has a user name or password'
+check "without showing it" test -z "$(grep -l MARKER out kchaos-check.yaml)"
+try --url 'http://shop:MARKER@api:8080/pay' --body '{id}' --arrives 'api:8080/?token=MARKER-2'
+check "so is a wrong option" test "$(grep -c MARKER out)" = 0
+sed -i '/^  api:/d' compose.yaml
+
 try --program ./api --topic orders --body @nothing.json
 check "a missing body is named" says nothing.json
 printf '\xff\xfe{\0' >order.json

@@ -64,7 +64,8 @@ echo "servers = os.getenv('KAFKA_SERVERS', 'kafka:9092')" >variable.py
 "$KCHAOS" init -q variable --program "python3 variable.py"
 check "a script's own variable gets the address" grep -q 'export KAFKA_SERVERS=..KCHAOS_BOOTSTRAP' variable/minority-outage.yaml
 check "a missing script is refused" says "no script 'nosuch.py'" validate homework --program "python3 nosuch.py"
-check "init writes no secret" says 'has a secret' init secret --program "PASSWORD=hunter2secret python3 producer.py"
+check "init names the variable of a secret" says 'set KCHAOS_SECRET_PASSWORD' init secret --program "PASSWORD=hunter2secret python3 producer.py"
+check "and writes no secret" test -z "$(grep -rl hunter2secret secret)"
 check "--records needs a load test" says 'has no load test' validate minority-outage --records 5
 sed 's/[$]{KAFKA[0-9]_PORT:-\([0-9]*\)}/\1/; s/"127.0.0.1:/"/' compose.yaml >fixed.yaml
 check "an address that the cluster lacks is named" says 'localhost:9092.*K251' validate homework --compose fixed.yaml "${scripts[@]}"

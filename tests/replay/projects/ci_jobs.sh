@@ -57,6 +57,18 @@ KEPT=$top/tests/data/runs/shop-correct.tar.xz check "a pass is green" ends 0 "" 
 KEPT=$top/tests/data/runs/shop-bugs.tar.xz check "a failure is red, with annotations" ends 1 '::error ' action v1 'scenario: a, artifact: mine'
 check "its run is uploaded" test -s "$store/artifacts/mine/results.json"
 check "and has a summary" test -s "$store/summary.md"
+
+# A run in which a service has logged what kchaos cannot know.
+mkdir "$work/talkative" && tar -C "$work/talkative" --strip-components=1 -xJf "$top/tests/data/runs/shop-bugs.tar.xz"
+echo '+20.000000000 out fetched MARKER-vault' >>"$work/talkative/logs/api.log"
+tar -C "$work" -I 'xz -0' -cf "$work/talkative.tar.xz" talkative
+uploaded_markers() {
+	KEPT=$work/talkative.tar.xz ends 1 '::error ' action v1 "scenario: a, artifact: mine$1" &&
+		[ -s "$store/artifacts/mine/report.html" ] && (cd "$store/artifacts/mine" && xargs < <(grep -rl MARKER . | sort))
+}
+check "the logs of services are not uploaded, nor in the page" test "$(uploaded_markers '' || echo failed)" = ''
+check "unless the job asks for them" test "$(uploaded_markers ', logs: "true"')" = './logs/api.log ./report.html'
+
 check "an error is annotated, too" ends 2 '::error title=kchaos' action v1 'scenario: "--a $(touch ran) *"'
 check "an input is one argument" test "$(tail -n 1 "$work/arguments"):$(ls)" = '--a $(touch ran) *:'
 check "no verdict is no pass" ends 2 'without a verdict' action v1 'scenario: a, options: --help'
@@ -93,6 +105,9 @@ check "with one that the action installs" test -e "$work/gcc/used"
 check "docs/ci/gitlab.yml runs as it is" ends 3 K401 gitlab_job "$top/docs/ci/gitlab.yml"
 check "GitLab's container gets the job's variables, but not its daemon" \
 	test "$(grep -xE 'WORK|PATH|DOCKER_(HOST|TLS_VERIFY)' "$work/variables")" = WORK
+
+check "it keeps the logs of services out of the page" grep -qx KCHAOS_SERVICE_LOGS "$work/variables"
+check "and out of the artifact" grep -qF 'exclude: ["runs/**/logs/*"]' "$top/docs/ci/gitlab.yml"
 
 # init_with PROGRAM VARIABLE=VALUE... : writes jobs into chaos/, with no other variables of these two
 init_with() { rm -rf chaos && env -u KCHAOS_REPOSITORY -u KCHAOS_VERSION "${@:2}" "$1" init chaos --template ci; }
@@ -203,9 +218,21 @@ check "GitLab's job builds what needs BuildKit" grep -qx 'docker compose -f ./co
 check "and kchaos does not" grep -qx KCHAOS_BUILD "$work/variables"
 
 project "$shop"
+secret_body='{"id": "{id}", "password": "MARKER body"}'
+API_KEY=MARKER-query check "init names the secrets of the jobs" ends 0 'there: API_KEY, KCHAOS_SECRET_PASSWORD, KCHAOS_HEADER_AUTHORIZATION' \
+	"$KCHAOS" init chaos --template ci --url 'http://api:8080/orders?api_key=MARKER-query' --body "$secret_body" --header 'Authorization: Bearer MARKER'
+check "and writes none" test -z "$(grep -rl MARKER . "$said")"
+export API_KEY=MARKER-query KCHAOS_SECRET_PASSWORD='MARKER body' KCHAOS_HEADER_AUTHORIZATION='Bearer MARKER'
+has_secrets() { [ "$(grep -cF -e "$secret_body" -e '/orders?api_key=MARKER-query' -e 'Authorization: Bearer MARKER' "$work/arguments")" = 3 ]; }
+FROM_FORK='' check "GitHub's job runs" ends 3 K401 github_job chaos/github-workflow.yml
+check "with the repository's secrets" has_secrets
+check "so does GitLab's" ends 3 K401 gitlab_job chaos/gitlab-ci.yml
+check "with its variables" has_secrets
+unset API_KEY KCHAOS_SECRET_PASSWORD KCHAOS_HEADER_AUTHORIZATION
+
+project "$shop"
 check "a file outside the repository is refused" refused outside --compose "$shop"
-check "so is a secret" refused secret "${url[@]}" --header 'Authorization: Bearer 123'
-check "an expression of GitHub" refused 'cannot stand' "${url[@]}" --body '${{ github.token }}'
+check "so is an expression of GitHub" refused 'cannot stand' "${url[@]}" --body '${{ github.token }}'
 check "options that check refuses" refused 'needs an id' "${url[@]}" --arrives topic:orders
 check "options that the jobs would not use" refused "'--url' needs" "${url[@]}" --nodes 5
 check "also with another template" ends 2 "'--url' needs" "$KCHAOS" init chaos "${url[@]}"

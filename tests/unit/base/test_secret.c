@@ -55,7 +55,7 @@ TEST(a_cut_message_keeps_no_start_of_a_secret)
 
 TEST(columns_are_kept)
 {
-	secret_add("h\u00fcnter2", "${PW}");
+	secret_add("h\u00fcnter2", NULL);
 	assert_text(secret_mask_columns("a h\u00fcnter2 b"), "a ******* b");
 }
 
@@ -68,4 +68,57 @@ TEST(a_name_is_joined_with_its_masked_form)
 	secret_add_parts("name=to-store\ntopic.prefix=shop-main\nuser.name=hunter-two");
 	assert_text(secret_mask("connect-to-store shop-main.orders hunter-two"),
 		    "connect-to-store shop-main.orders ***");
+}
+
+static const char *const spellings[][2] = {
+	{"pw%2Fp%40ss%20%C3%A9%22x", "***"},
+	{"pw/p%40ss+%c3%a9%22x", "***"},
+	{"pw\\/p@ss \\u00e9\\\"x", "***"},
+	/* behind 0, 1 and 2 other bytes, and with the digits of URLs */
+	{"cHcvcEBzcyDDqSJ4", "***"},
+	{"OnB3L3BAc3Mgw6kieA==", "On***A=="},
+	{"Basic c2hvcDpwdy9wQHNzIMOpIng=", "Basic c2hvcDp***g="},
+	{"Pz8_Pz8_ Pz8/Pz8/", "*** ***"},
+	{"100% + \\u12 %zz", "100% + \\u12 %zz"},
+};
+
+LOOP_TEST(encoded_forms_are_masked, ARRAY_LEN(spellings))
+{
+	secret_add_setting("A", "pw/p@ss \u00e9\"x");
+	secret_add_setting("B", "??????");
+	assert_text(secret_mask(spellings[_i][0]), spellings[_i][1]);
+}
+
+TEST(a_credential_is_known_as_its_program_gets_it)
+{
+	secret_add_text("pg://me:p%40ss-1@db -H 'Authorization: Basic c2hvcDpwYXNzLTI='");
+	secret_add_text("{\"password\": \"pa\\\"ss-3\"}");
+	assert_text(secret_mask("p@ss-1 pass-2 pa\"ss-3"), "*** *** ***");
+}
+
+TEST(a_typed_text_is_recorded_without_what_is_read_later)
+{
+	static const char url[] = "http://api:8080/orders/{id}?a=later-1&pin=12";
+
+	secret_add_typed(url, url);
+	secret_add_setting("A", "later-1");
+	secret_add_setting("B", "http://api:8080/orders");
+	secret_add_setting("C", "orders/{id}");
+	assert_text(secret_as_written(url), "http://api:8080/orders/{id}?a=***&pin=***");
+	assert_text(secret_unexpanded(url), url);
+	assert_text(secret_as_written("later-1.topic"), "later-1.topic");
+}
+
+TEST(a_message_quotes_a_command_without_its_short_password)
+{
+	secret_add_typed("PGPASSWORD=x psql", "PGPASSWORD=x psql");
+	assert_text(secret_mask("'PGPASSWORD=x psql' failed"),
+		    "'PGPASSWORD=*** psql' failed");
+}
+
+TEST(of_secrets_that_overlap_nothing_is_left)
+{
+	secret_add("left-both", NULL);
+	secret_add("both-right", NULL);
+	assert_text(secret_mask("a left-both-right b"), "a *** b");
 }

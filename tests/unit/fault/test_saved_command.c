@@ -7,7 +7,7 @@ TEST(expands_only_with_the_values_of_the_run)
 	struct err e = {0};
 	char *saved, *command;
 
-	secret_add("login hunter2 $X", "login ${TEST_PW} $$X");
+	secret_add_typed("login hunter2 $X", "login ${TEST_PW} $$X");
 	saved = saved_command_new("login hunter2 $X");
 	ck_assert_ptr_null(strstr(saved, "hunter2"));
 	secret_forget_all();

@@ -205,12 +205,15 @@ LOOP_TEST(records_go_into_a_topic_that_is_their_first_stage, 2)
 
 TEST(a_header_that_may_be_secret_is_not_written)
 {
+	struct pair_list variables = {0};
 	struct err e = {0};
 
 	request.url = "http://api/";
 	pair_list_set(&request.headers, "X-Api-Key", "hunter2");
 	pair_list_set(&request.headers, "Content-Type", "text/plain");
 	ck_assert_int_eq(check_text_write(&request, &text, &e), 0);
+	written_scenario_refer(&text, &variables);
+	pair_list_release(&variables);
 	ck_assert(!strstr(text.buf, "hunter2") && strstr(text.buf, "text/plain"));
 	ck_assert_ptr_nonnull(strstr(text.buf, "${KCHAOS_HEADER_X_API_KEY:?"));
 }
