@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "cluster/cluster.h"
+#include "compose/mounted_secrets.h"
 #include "compose/service_files.h"
 #include "nodes/settings_file.h"
 
@@ -100,6 +101,7 @@ int service_from_container(struct engine *en, struct service *s, const char *nam
 	service_copy_env(s, &state->env);
 	service_copy_ports(s, state);
 	service_copy_mounts(s, state);
+	service_add_mounted_secrets(s);
 	for (size_t i = 0; i < state->n_networks; i++) {
 		struct service_network *n = GROW(s->networks, s->n_networks);
 
