@@ -30,7 +30,8 @@ struct trie_node {
 
 static struct {
 	pthread_mutex_t lock;
-	uint32_t first[UCHAR_MAX + 1];
+	/* The first two bytes have the most branches. */
+	uint32_t first[UCHAR_MAX + 1], second[UCHAR_MAX + 1][UCHAR_MAX + 1];
 	struct trie_node *nodes;
 	size_t len;
 } trie = {.lock = PTHREAD_MUTEX_INITIALIZER};
@@ -47,9 +48,21 @@ bool secret_expects_more(void)
 	return atomic_load(&are_more_secrets_expected);
 }
 
+/* Where the children begin that may have this byte. */
+static uint32_t *trie_head(uint32_t parent, char byte)
+{
+	unsigned char before;
+
+	if (!parent)
+		return &trie.first[(unsigned char)byte];
+	before = (unsigned char)trie.nodes[parent].byte;
+	return trie.first[before] == parent ? &trie.second[before][(unsigned char)byte]
+					    : &trie.nodes[parent].child;
+}
+
 static uint32_t trie_step(uint32_t from, char byte)
 {
-	uint32_t at = from ? trie.nodes[from].child : trie.first[(unsigned char)byte];
+	uint32_t at = *trie_head(from, byte);
 
 	while (at && trie.nodes[at].byte != byte)
 		at = trie.nodes[at].sibling;
@@ -59,8 +72,7 @@ static uint32_t trie_step(uint32_t from, char byte)
 static uint32_t trie_add_child(uint32_t parent, char byte)
 {
 	struct trie_node *node = GROW(trie.nodes, trie.len);
-	uint32_t *head = parent ? &trie.nodes[parent].child
-				: &trie.first[(unsigned char)byte];
+	uint32_t *head = trie_head(parent, byte);
 
 	*node = (struct trie_node){.byte = byte, .sibling = *head};
 	*head = (uint32_t)(trie.len - 1);
@@ -209,6 +221,7 @@ void secret_forget_all(void)
 	trie.nodes = NULL;
 	trie.len = 0;
 	memset(trie.first, 0, sizeof(trie.first));
+	memset(trie.second, 0, sizeof(trie.second));
 	pthread_mutex_unlock(&trie.lock);
 }
 
@@ -367,6 +380,19 @@ size_t secret_length_at(const char *text, const char *at, const char **out_name)
 	return o.len;
 }
 
+/* It rules out most bytes of a log. */
+static bool secret_may_begin(const char *at)
+{
+	uint32_t first = trie.first[(unsigned char)at[0]];
+	uint32_t second = trie.second[(unsigned char)at[0]][(unsigned char)at[1]];
+
+	if (!first)
+		return escape_may_begin(at[0]);
+	return (second && trie.nodes[second].begins_secret) ||
+	       trie.nodes[first].is_secret || trie.nodes[first].is_replaced ||
+	       escape_may_begin(at[0]) || escape_may_begin(at[1]);
+}
+
 /* The next secret from `at` on, and a copy of its written text if it was typed. At the end, its length is 0. */
 static struct occurrence find_next_secret(const char *text, const char *at,
 					  enum mask_mode mode, char **out_written)
@@ -375,7 +401,7 @@ static struct occurrence find_next_secret(const char *text, const char *at,
 
 	pthread_mutex_lock(&trie.lock);
 	for (; *at && !o.len; at++)
-		if (trie.first[(unsigned char)*at] || escape_may_begin(*at))
+		if (secret_may_begin(at))
 			o = find_secret(text, at, mode);
 	*out_written = o.len && o.node->is_replaced ? xstrdup(o.node->written) : NULL;
 	pthread_mutex_unlock(&trie.lock);
