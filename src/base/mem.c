@@ -3,11 +3,13 @@
 #include "base/codes.h"
 
 #include <stdarg.h>
+#include <unistd.h>
 
+/* Not through stderr, whose filter needs memory. */
 [[noreturn]] void out_of_memory(size_t n, size_t size)
 {
-	(void)fprintf(stderr, "kchaos: out of memory (%zu x %zu bytes) [%s]\n", n, size,
-		      code_text(CODE_NO_RESOURCE));
+	(void)dprintf(STDERR_FILENO, "kchaos: out of memory (%zu x %zu bytes) [%s]\n", n,
+		      size, code_text(CODE_NO_RESOURCE));
 	abort();
 }
 

@@ -163,27 +163,27 @@ static void format_release_extras(struct report_extras *x)
 }
 
 /* Markdown may have the user's own words. So it is inert only within its blocks, and is not replaced even in a run directory. */
-int format_write_report(const struct format *format, const struct report_request *asked,
+int format_write_report(const struct format *format, const struct report_request *t,
 			struct err *e)
 {
-	struct report_request t = *asked;
+	struct report_request asked = *t;
 	struct strbuf out = STRBUF_INIT;
 	struct report_extras extras = {0};
-	struct output_file text = {.path = t.file,
+	struct output_file text = {.path = t->file,
 				   .bytes = &out,
-				   .is_of_run = t.is_of_run &&
+				   .is_of_run = t->is_of_run &&
 						format->write != writeup_md};
 	int rc;
 
-	t.extras = &extras;
-	if (t.file && output_is_stream(t.file))
-		t.file = NULL;
-	rc = format->write(&t, &out, e);
+	asked.extras = &extras;
+	if (t->file && output_is_stream(t->file))
+		asked.file = NULL;
+	rc = format->write(&asked, &out, e);
 	text.has_words_of_user = extras.has_words_of_user;
 	if (!word_list_has("md pdf docx png", format->name))
 		inert_make(&out);
 	if (rc == 0 && text.path)
-		rc = format_save(&text, &extras, t.is_of_run, e);
+		rc = format_save(&text, &extras, t->is_of_run, e);
 	else if (rc == 0)
 		console_write_raw(stdout, strbuf_text(&out), out.len);
 	format_release_extras(&extras);

@@ -27,7 +27,7 @@ for name in guide-first-run coordinator-backoff; do
 		check "$name with zeros in $file" is_refused $name $file zero_half
 	done
 	check "$name without events.jsonl" is_refused $name events.jsonl rm
-	check "or with its first lines only" is_refused $name events.jsonl sed -i '6,$d'
+	check "or with its first lines only" is_refused $name events.jsonl sed -i 5q
 	check "or with an empty one" is_refused $name events.jsonl truncate -s 0
 done
 for file in capture/writes capture/records capture/stored capture/notes.jsonl settle/arrived; do
