@@ -8,6 +8,11 @@
 #include "base/word_list.h"
 #include "compose/service_files.h"
 
+#include <sys/stat.h>
+
+/* Of the .json and .xml files in a folder, which may as well be data. */
+enum { DATA_BYTES_MAX = 256 * 1024 };
+
 static bool file_is_dotenv(const char *path)
 {
 	return str_starts(path_last(path), ".env") || str_ends(path, ".env");
@@ -60,11 +65,24 @@ static bool mounted_file_may_have_secrets(const struct mount_map *m, const char 
 		!name_has_word(path_last(path), "lock"));
 }
 
+static bool mounted_file_fits(const char *source, off_t *data_bytes)
+{
+	struct stat st;
+
+	if (!str_ends(source, ".json") && !str_ends(source, ".xml"))
+		return true;
+	if (stat(source, &st) != 0 || *data_bytes + st.st_size > DATA_BYTES_MAX)
+		return false;
+	*data_bytes += st.st_size;
+	return true;
+}
+
 void service_add_mounted_secrets(const struct service *s)
 {
 	for (size_t i = 0; i < s->spec.n_mounts; i++) {
 		const struct mount_map *m = &s->spec.mounts[i];
 		struct text_list paths = {0};
+		off_t data_bytes = 0;
 
 		/* Some files of /proc block their reader. */
 		if (m->kind != MOUNT_BIND || !m->source || path_below(m->source, "/proc"))
@@ -78,7 +96,8 @@ void service_add_mounted_secrets(const struct service *s)
 			if (!rest || !mounted_file_may_have_secrets(m, path))
 				continue;
 			source = xasprintf("%s%s", m->source, rest);
-			mounted_file_add_secrets(source, path);
+			if (mounted_file_fits(source, &data_bytes))
+				mounted_file_add_secrets(source, path);
 			free(source);
 		}
 		text_list_release(&paths);
