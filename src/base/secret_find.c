@@ -250,37 +250,45 @@ static enum secret_kind finder_kind_of_name(const struct secret_finder *f)
 		       : SECRET_OTHER_VALUE;
 }
 
-/* name=value, name: value, "name": "value", --name value, <name>value, PASSWORD 'value' */
+/* name=value */
 static struct secret_span find_assignment(struct secret_finder *f)
+{
+	struct secret_span s = {0};
+
+	if (*f->end == '=' && !strchr(BLANKS, f->end[1]))
+		s = span_of_value(f, f->end + 1, WORD_ENDS, finder_kind_of_name(f));
+	if (s.kind == SECRET_NAMED && !strpbrk(f->name, "abcdefghijklmnopqrstuvwxyz"))
+		s.kind = SECRET_LITERAL;
+	return s;
+}
+
+/* name = value, name: value, "name": "value", 'Header:value' */
+static struct secret_span find_member(struct secret_finder *f)
 {
 	size_t quote = quote_length(f->end);
 	const char *mark = f->end + quote + strspn(f->end + quote, BLANKS);
 	const char *value = *mark ? mark + 1 + strspn(mark + 1, BLANKS) : mark;
-	bool is_spaced = mark > f->end || value > mark + 1;
 	bool is_header = isupper((unsigned char)*f->name) && f->from > f->text &&
 			 strchr(QUOTES, f->from[-1]);
+	bool has_colon = *mark == ':' && (mark > f->end || value > mark + 1 || is_header);
 
-	if (*mark == '=' && !is_spaced) {
-		struct secret_span s = span_of_value(f, value, WORD_ENDS,
-						     finder_kind_of_name(f));
+	if ((!has_colon && (*mark != '=' || mark == f->end)) || strchr("{[", *value))
+		return (struct secret_span){0};
+	return span_of_value(f, value, quote ? WORD_ENDS "," : QUOTES "\r\n}",
+			     finder_kind_of_name(f));
+}
 
-		if (s.kind == SECRET_NAMED &&
-		    !strpbrk(f->name, "abcdefghijklmnopqrstuvwxyz"))
-			s.kind = SECRET_LITERAL;
-		return s;
-	}
-	if ((*mark == '=' && mark > f->end) || (*mark == ':' && (is_spaced || is_header)))
-		return strchr("{[", *value)
-			       ? (struct secret_span){0}
-			       : span_of_value(f, value,
-					       quote ? WORD_ENDS "," : QUOTES "\r\n}",
-					       finder_kind_of_name(f));
+/* --name value, PASSWORD 'value', <name>value */
+static struct secret_span find_argument(struct secret_finder *f)
+{
+	const char *next = f->end + strspn(f->end, BLANKS);
+
 	if (*f->end == '>' && finder_is_behind(f, f->from, "<"))
-		return span_of_value(f, value, "<\r\n", finder_kind_of_name(f));
+		return span_of_value(f, f->end + 1, "<\r\n", finder_kind_of_name(f));
 	/* The value of -c is a script, and that of --override is a setting. */
-	if (*f->end == ' ' && *mark != '-' && !word_list_has("-c --override", f->name) &&
-	    (*f->name == '-' || (*mark == '\'' && strcasecmp(f->name, "password") == 0)))
-		return span_of_value(f, mark, WORD_ENDS, finder_kind_of_name(f));
+	if (*f->end == ' ' && *next != '-' && !word_list_has("-c --override", f->name) &&
+	    (*f->name == '-' || (*next == '\'' && strcasecmp(f->name, "password") == 0)))
+		return span_of_value(f, next, WORD_ENDS, finder_kind_of_name(f));
 	return (struct secret_span){0};
 }
 
@@ -389,9 +397,9 @@ static void finder_take_name(struct secret_finder *f, const char *at, size_t len
 /* A credential comes before another value. */
 static struct secret_span find_at_name(struct secret_finder *f)
 {
-	static typeof(find_token) *const forms[] = {find_password_option, find_bearer,
-						    find_private_key, find_assignment,
-						    find_token};
+	static typeof(find_token) *const forms[] = {
+		find_password_option, find_bearer,   find_private_key, find_assignment,
+		find_member,          find_argument, find_token};
 	struct secret_span other = {0};
 
 	for (size_t i = 0; i < ARRAY_LEN(forms); i++) {
