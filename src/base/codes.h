@@ -154,10 +154,9 @@ enum code_kind {
 	X(KAFKA_PROTOCOL, 319, MISTAKE, "a listener has no security protocol")               \
 	X(NOT_REPLACEABLE, 350, MISTAKE, "the Compose file's Kafka cannot be replaced")      \
 	X(MAY_BREAK, 351, WARNING, "the replacement of Kafka may break a service")           \
-	X(OUTSIDE, 352, WARNING,                                                             \
-	  "the application may reach a Kafka or a database outside the project")             \
-	X(DECLINED, 353, USAGE,                                                              \
-	  "the question whether to go on was not answered with yes")                         \
+	X(OUTSIDE, 352, WARNING, "the application names a server outside the project")       \
+	X(OUTSIDE_OPEN, 353, USAGE,                                                          \
+	  "test traffic could reach a server outside the project")                           \
 	/* engine: its machine, images, containers, networks */                              \
 	X(ENGINE_UNREACHABLE, 401, ENVIRONMENT, "the Docker daemon is not reachable")        \
 	X(ENGINE_GONE, 402, ENVIRONMENT,                                                     \
@@ -234,6 +233,8 @@ enum code_kind {
 	X(DATA_NOT_COPIED, 564, ENVIRONMENT,                                                 \
 	  "the data of a service is too large or cannot be copied")                          \
 	X(PROGRAM_UNCONNECTED, 565, ENVIRONMENT, "a program does not reach the cluster")     \
+	X(OUTSIDE_BLOCKED, 566, ENVIRONMENT,                                                 \
+	  "a service needs a server outside the project")                                    \
 	/* faults */                                                                         \
 	X(PICKED_NOBODY, 601, ENVIRONMENT, "a selector matches no node at this moment")      \
 	X(NOT_KNOWN_YET, 602, ENVIRONMENT,                                                   \

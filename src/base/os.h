@@ -84,6 +84,8 @@ struct os_connection {
 struct os_connection *os_connections(size_t *out_len);
 /* Marks those that a process of the session has open. */
 void os_find_holders(pid_t session, struct os_connection *all, size_t len);
+/* Does a process of the session listen at this TCP port? */
+bool os_session_listens(pid_t session, uint16_t port);
 
 /* ---- this machine ---- */
 

@@ -459,9 +459,11 @@ static bool diag_read_part(int fd, struct os_connection **all, size_t *len)
 	return n > 0;
 }
 
-static void diag_list(uint8_t family, struct os_connection **all, size_t *len)
+/* The sockets that listen at `port`; with 0, the established ones. */
+static void diag_list(uint8_t family, uint16_t port, struct os_connection **all,
+		      size_t *len)
 {
-	enum { ESTABLISHED = 1 };
+	enum { ESTABLISHED = 1, LISTENING = 10 };
 	const struct {
 		struct nlmsghdr head;
 		struct inet_diag_req_v2 body;
@@ -471,7 +473,8 @@ static void diag_list(uint8_t family, struct os_connection **all, size_t *len)
 		     {.sdiag_family = family,
 		      .sdiag_protocol = IPPROTO_TCP,
 		      .idiag_ext = 1 << (INET_DIAG_INFO - 1),
-		      .idiag_states = 1 << ESTABLISHED}};
+		      .idiag_states = 1U << (port ? LISTENING : ESTABLISHED),
+		      .id = {.idiag_sport = htons(port)}}};
 	int fd = socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
 
 	if (fd < 0)
@@ -483,16 +486,34 @@ static void diag_list(uint8_t family, struct os_connection **all, size_t *len)
 }
 #endif
 
-struct os_connection *os_connections(size_t *out_len)
+static struct os_connection *sockets_list(UNUSED uint16_t port, size_t *out_len)
 {
 	struct os_connection *all = NULL;
 
 	*out_len = 0;
 #if HAS_BYTES_SENT
-	diag_list(AF_INET, &all, out_len);
-	diag_list(AF_INET6, &all, out_len);
+	diag_list(AF_INET, port, &all, out_len);
+	diag_list(AF_INET6, port, &all, out_len);
 #endif
 	return all;
+}
+
+struct os_connection *os_connections(size_t *out_len)
+{
+	return sockets_list(0, out_len);
+}
+
+bool os_session_listens(pid_t session, uint16_t port)
+{
+	size_t len;
+	struct os_connection *all = sockets_list(port, &len);
+	bool does = false;
+
+	os_find_holders(session, all, len);
+	for (size_t i = 0; i < len; i++)
+		does |= all[i].session == session;
+	free(all);
+	return does;
 }
 
 static void process_mark_connections(pid_t pid, pid_t session, struct os_connection *all,

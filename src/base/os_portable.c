@@ -6,6 +6,7 @@
 #include "base/mac_connections.h"
 #include "base/mem.h"
 
+#include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/file.h>
@@ -338,6 +339,15 @@ void os_find_holders(UNUSED pid_t session, UNUSED struct os_connection *all,
 }
 
 #endif
+
+/* A socket that listens has no peer. */
+bool os_session_listens(pid_t session, uint16_t port)
+{
+	struct os_connection listener = {.inode = mac_connection_key(htons(port), 0)};
+
+	os_find_holders(session, &listener, 1);
+	return listener.session == session;
+}
 
 bool os_has_containers(void)
 {

@@ -180,6 +180,23 @@ static int attach_check_client(const struct diags *d, struct err *e)
 	return 0;
 }
 
+struct compose *attach_model(struct engines *engines, const char *project, struct err *e)
+{
+	struct attaching a = {.compose = xcalloc(1, sizeof(*a.compose))};
+	struct diags ignored = DIAGS_INIT;
+
+	a.compose->read_inside = read_inside;
+	a.compose->read_arg = engines;
+	hosts_copy(&a.compose->topology.hosts, &engines->hosts);
+	if (attach_read_hosts(&a, engines, NULL, project, e) < 0) {
+		compose_free(a.compose);
+		return NULL;
+	}
+	(void)make_topology(a.compose, project, &ignored);
+	diags_release(&ignored);
+	return a.compose;
+}
+
 int attach_topology(struct engines *engines, char *const *missing, const char *project,
 		    const struct client_config *client, struct strbuf *aux_services,
 		    struct topology *out, struct err *e)

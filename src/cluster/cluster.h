@@ -41,7 +41,7 @@ enum cpu_priority_level { CPU_PRIORITY_OFF, CPU_PRIORITY_MODEST, CPU_PRIORITY_HI
 /* The level that leaves the plan's processes outside containers enough CPU time. */
 enum cpu_priority_level cpu_priority_for_plan(const struct plan *p);
 
-/* What brokers and data stores get whose data is in the user's storage (own_data.h). */
+/* What services get instead of the user's storage (own_data.h). Only the data of servers starts empty. */
 enum data_mode { DATA_AS_COMPOSE, DATA_IN_PLACE, DATA_COPY, DATA_EMPTY };
 
 /* Zeroed: all defaults. Texts are borrowed for the call. */
@@ -58,6 +58,10 @@ struct cluster_opts {
 	bool no_pull; /* an image that is not here is not fetched */
 	enum cpu_priority_level cpu_priority;
 	enum data_mode data;
+	/* paths and volumes that are never copied; stays borrowed */
+	struct text_list in_place;
+	/* the commands of this machine that a verdict rests on, with their scripts; stays borrowed. NULL: none */
+	const char *judges;
 	bool keep_volumes; /* cluster_down() leaves the named volumes */
 	bool adopt; /* cluster_attach() to a project that others started, for a run: see below */
 	bool may_be_gone; /* cluster_attach() to a project without nodes succeeds: it has none */
@@ -212,10 +216,11 @@ bool cluster_shares_network(struct cluster *c, const struct node *node);
  * The image: $KCHAOS_HELPER_IMAGE, else one labelled io.kchaos.helper; the first call builds a missing one.
  */
 struct helper_job {
-	const char *script; /* for `sh -ec`, as root */
-	const char *caps;   /* "NET_ADMIN NET_RAW", or NULL: none */
-	bool in_network;    /* in the node's network namespace; the node must run */
-	bool with_volumes;  /* sees the node's volumes at the node's own paths */
+	const char *script;  /* for `sh -ec`, as root */
+	const char *caps;    /* "NET_ADMIN NET_RAW", or NULL: none */
+	bool in_network;     /* in the node's network namespace; the node must run */
+	bool with_processes; /* sees the processes of the node, which must run */
+	bool with_volumes;   /* sees the node's volumes at the node's own paths */
 	/* Sees the host's cgroups at $CGROUPS; $CONTAINER is the id of the node's container. */
 	bool with_cgroups;
 	int64_t timeout_ns; /* 0: 30 s */

@@ -178,6 +178,9 @@ int attach_topology(struct engines *engines, char *const *missing /* or NULL */,
 		    struct strbuf *aux_services /* or NULL */, struct topology *out,
 		    struct err *e);
 
+/* The services of a running project, as far as its containers tell. NULL: it failed. Caller calls compose_free(). */
+struct compose *attach_model(struct engines *engines, const char *project, struct err *e);
+
 /* ---- docker_image.c: the image to use for one that is named ---- */
 
 struct image_choice {

@@ -4,6 +4,7 @@
 #include "cluster/cpu_priority.h"
 #include "cluster/docker_data.h"
 #include "cluster/docker_up.h"
+#include "cluster/fence_rules.h"
 #include "cluster/parallel.h"
 #include "compose/port_reservation.h"
 
@@ -50,6 +51,20 @@ static void put_networks(struct container_spec *spec, const struct label_set *l,
 	}
 }
 
+void service_spec_mark(struct container_spec *spec, const struct compose *c,
+		       const struct service *s, size_t number)
+{
+	for (size_t i = 0; c->is_fenced && i < spec->n_networks; i++) {
+		struct endpoint *p = &spec->networks[i];
+
+		if (p->fixed_mac || !compose_network(c, s->networks[i].key)->is_external)
+			continue;
+		p->fixed_mac = fence_hardware_address(c->project, number);
+		if (i == 0) /* before API 1.44, only the first network takes one */
+			spec->mac_address = p->fixed_mac;
+	}
+}
+
 /* Otherwise Python's lines come late, and a kill loses them. */
 static void put_unbuffered_output(struct container_spec *spec, const struct service *s)
 {
@@ -76,6 +91,9 @@ void service_spec_init(struct container_spec *out, const struct label_set *l,
 	if (!is_node)
 		put_unbuffered_output(out, s);
 	put_networks(out, l, s);
+	service_spec_mark(
+		out, l->compose, s,
+		(size_t)(compose_service(l->compose, s->name) - l->compose->services));
 	if (service_is_on_host(s)) { /* there it listens itself */
 		out->ports = NULL;
 		out->n_ports = 0;

@@ -103,6 +103,9 @@ void service_spec_init(struct container_spec *out, const struct label_set *l,
 		       const struct service *s, const char *use, const char *image_id,
 		       bool is_node);
 void service_spec_release(struct container_spec *spec);
+/* In a network that others share, the fence knows a container by its hardware address. `number` tells them apart. */
+void service_spec_mark(struct container_spec *spec, const struct compose *c,
+		       const struct service *s, size_t number);
 
 /*
  * ---- addresses.c: nodes keep their addresses when they are stopped and started again ----

@@ -233,6 +233,8 @@ static void helper_fill_spec(struct helper *h, char *take_image)
 	s->network_mode = h->job->in_network
 				  ? xasprintf("container:%s", h->node->container)
 				  : xstrdup("none");
+	if (h->job->with_processes)
+		s->pid_mode = xasprintf("container:%s", h->node->container);
 	if (h->job->with_volumes)
 		text_list_add(&s->volumes_from, h->node->container);
 	s->log_driver = xstrdup(

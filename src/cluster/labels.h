@@ -27,6 +27,9 @@
 /* On an image: it has what helpers need (cluster.h), whatever the value. */
 #define LABEL_HELPER "io.kchaos.helper"
 
+/* The role of the container that keeps the others from the outside. */
+#define FENCE_ROLE "fence"
+
 #define LABEL_COMPOSE_SERVICE "com.docker.compose.service"
 #define LABEL_COMPOSE_VOLUME  "com.docker.compose.volume"
 #define LABEL_COMPOSE_ONEOFF  "com.docker.compose.oneoff"

@@ -1,11 +1,12 @@
 #include "cluster/own_data.h"
 
+#include <sys/stat.h>
+
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "cluster/storage.h"
+#include "cluster/user_mounts.h"
 #include "compose/service_files.h"
-#include "nodes/data_store.h"
 
 void own_data_release(struct own_data *d)
 {
@@ -15,134 +16,172 @@ void own_data_release(struct own_data *d)
 		FREE_TEXTS(p->place, p->shown, p->source.source, p->source.subpath,
 			   p->user, p->volume);
 		text_list_release(&p->folders);
+		text_list_release(&p->hidden);
 	}
 	free(d->places);
-	text_list_release(&d->writable);
 }
 
-/* ---- the mounts of the user's storage ---- */
+/* ---- what stays in place ---- */
 
-struct user_mount {
-	struct service *service;
-	struct mount_map mount;
-	struct storage storage;
-};
-
-struct user_mounts {
-	struct startup *startup;
-	struct user_mount *items;
-	size_t len;
-	/* of the service that is being read: a mount hides inherited ones */
-	struct text_list targets;
-};
-
-static void user_mounts_release(struct user_mounts *l)
+static bool startup_keeps_all(const struct startup *u)
 {
-	for (size_t i = 0; i < l->len; i++) {
-		struct user_mount *m = &l->items[i];
+	enum data_mode mode = u->cluster->opts.data;
 
-		FREE_TEXTS(m->mount.source, m->mount.target, m->mount.subpath);
-		storage_release(&m->storage);
-	}
-	free(l->items);
+	return mode == DATA_IN_PLACE || mode == DATA_AS_COMPOSE;
 }
 
-static int user_mounts_add(struct user_mounts *l, struct service *s,
-			   const struct mount_map *m, bool is_read_only, struct err *e)
+static bool volume_has_name(const struct resource *r, const char *name)
 {
-	struct storage storage;
-	int rc;
-
-	if (text_list_has(&l->targets, m->target))
-		return 0;
-	text_list_add(&l->targets, m->target);
-	rc = storage_of_planned_mount(startup_engine(l->startup, s), l->startup->compose,
-				      m, &storage, e);
-	if (rc < 0 || storage.is_own) {
-		storage_release(&storage);
-		return rc;
-	}
-	*GROW(l->items, l->len) = (struct user_mount){
-		.service = s,
-		.mount = {.kind = m->kind,
-			  .source = xstrdup(m->source),
-			  .target = xstrdup(m->target),
-			  .subpath = xstrdup_or_null(m->subpath),
-			  .is_read_only = is_read_only || m->is_read_only},
-		.storage = storage};
-	return 0;
+	return strcmp(r->key, name) == 0 || strcmp(r->name, name) == 0 ||
+	       str_is(r->fixed_name, name);
 }
 
-/* If there is no such container, Docker says so when the service is created. */
-static int user_mounts_of_container(struct user_mounts *l, struct service *s,
-				    const char *name, bool is_read_only, struct err *e)
+static bool startup_names_volume(const struct startup *u, const struct resource *r)
 {
-	struct container_state state = {0};
-	int rc = container_inspect(startup_engine(l->startup, s), name, &state, e) ==
-				 ENGINE_FAILED
-			 ? -1
-			 : 0;
+	const struct text_list *names = &u->cluster->opts.in_place;
 
-	for (size_t i = 0; rc == 0 && i < state.n_mounts; i++)
-		rc = user_mounts_add(l, s, &state.mounts[i], is_read_only, e);
-	container_state_release(&state);
-	return rc;
+	for (size_t i = 0; r && i < names->len; i++)
+		if (volume_has_name(r, names->items[i]))
+			return true;
+	return false;
 }
 
-static const struct service *service_with_container(const struct compose *c,
-						    const char *name)
+/* A run otherwise has a new volume for each `name` of the file. */
+static void volume_use_fixed_name(struct compose *c, struct resource *r)
 {
 	for (size_t i = 0; i < c->n_services; i++)
-		if (strcmp(c->services[i].container, name) == 0)
-			return &c->services[i];
-	return NULL;
+		for (size_t k = 0; k < c->services[i].spec.n_mounts; k++) {
+			struct mount_map *m = &c->services[i].spec.mounts[k];
+
+			if (compose_mounted_volume(c, m) != r)
+				continue;
+			free(m->source);
+			m->source = xstrdup(r->fixed_name);
+		}
+	free(r->name);
+	r->name = xstrdup(r->fixed_name);
 }
 
-/* Those that `s` gets from `from`. `volumes_from` is a dependency, so it has no circles. */
-static int user_mounts_of_service(struct user_mounts *l, struct service *s,
-				  const struct service *from, bool is_read_only,
-				  struct err *e)
+static void startup_use_fixed_volume_names(struct startup *u)
 {
-	int rc = 0;
+	struct compose *c = u->compose;
 
-	for (size_t i = 0; rc == 0 && i < from->spec.n_mounts; i++)
-		rc = user_mounts_add(l, s, &from->spec.mounts[i], is_read_only, e);
-	for (size_t i = from->spec.volumes_from.len; rc == 0 && i-- > 0;) {
-		const char *text = from->spec.volumes_from.items[i];
-		char *name = xstrndup(text, strcspn(text, ":"));
-		const struct service *next = service_with_container(l->startup->compose,
-								    name);
-		bool only_reads = is_read_only || str_ends(text, ":ro");
-
-		rc = next && next->wave < from->wave
-			     ? user_mounts_of_service(l, s, next, only_reads, e)
-			     : user_mounts_of_container(l, s, name, only_reads, e);
-		free(name);
-	}
-	return rc;
+	for (struct resource *r = c->volumes; r < c->volumes + c->n_volumes; r++)
+		if (r->fixed_name && (u->cluster->opts.data == DATA_IN_PLACE ||
+				      startup_names_volume(u, r)))
+			volume_use_fixed_name(c, r);
 }
 
-static char *user_mount_text(const struct compose *c, const struct user_mount *m)
+/* Also by a service that is left out. */
+static bool compose_mounts_near(const struct compose *c, const char *place)
 {
-	char *dir = realpath(c->dir, NULL);
-	const char *below = dir ? path_below(m->storage.place, dir) : NULL;
+	bool does = false;
 
-	free(dir);
-	if (*m->storage.place != '/')
-		return xasprintf("volume %.40s", m->mount.source);
-	return below ? xasprintf(".%s", below) : xstrdup(m->storage.place);
+	for (const struct service *s = c->services; s < c->services + c->n_services; s++)
+		for (size_t i = 0; !does && i < s->spec.n_mounts; i++) {
+			const struct mount_map *m = &s->spec.mounts[i];
+			char *mounted = m->kind == MOUNT_BIND ? place_of_path(m->source)
+							      : NULL;
+
+			does = mounted &&
+			       (path_below(place, mounted) || path_below(mounted, place));
+			free(mounted);
+		}
+	return does;
 }
 
-/* ---- the places with data ---- */
+/* Adds the place of a name that is no volume. */
+static int compose_find_named(const struct compose *c, const char *name,
+			      struct text_list *places, struct err *e)
+{
+	char *path;
 
+	for (size_t i = 0; i < c->n_volumes; i++)
+		if (volume_has_name(&c->volumes[i], name))
+			return 0;
+	path = path_join(c->dir, name);
+	text_list_take(places, place_of_path(path));
+	free(path);
+	if (compose_mounts_near(c, places->items[places->len - 1]))
+		return 0;
+	return err_set(
+		e, CODE_OPTION_VALUE,
+		"'%.200s' is to stay in place, but no service mounts it: name a volume of the Compose file, or a path from its folder",
+		name);
+}
+
+static bool user_mount_is_named(const struct startup *u, const struct text_list *named,
+				const struct user_mount *m)
+{
+	for (size_t i = 0; i < named->len; i++)
+		if (path_below(m->storage.place, named->items[i]))
+			return true;
+	return startup_names_volume(u, compose_mounted_volume(u->compose, &m->mount));
+}
+
+/* Of a place on this machine; 0: it has none. */
+static mode_t place_file_mode(const char *place)
+{
+	struct stat st;
+
+	return *place == '/' && stat(place, &st) == 0 ? st.st_mode : 0;
+}
+
+/* A socket leads to a server of this machine, also if it is mounted read-only. */
+static bool user_mount_defies_copy(const struct startup *u, const struct user_mount *m)
+{
+	const char *place = m->storage.place;
+	mode_t mode = place_file_mode(place);
+
+	if (m->mount.is_read_only)
+		return S_ISSOCK(mode) && u->compose->is_fenced;
+	return S_ISSOCK(mode) || S_ISFIFO(mode) || S_ISBLK(mode) ||
+	       strcmp(place, "/dev") == 0 || path_below(place, "/proc") ||
+	       path_below(place, "/sys");
+}
+
+/* A device such as /dev/null stores nothing. */
+static int user_mount_decide(const struct startup *u, const struct text_list *named,
+			     struct user_mount *m, struct err *e)
+{
+	m->stays = startup_keeps_all(u) || user_mount_is_named(u, named, m) ||
+		   S_ISCHR(place_file_mode(m->storage.place));
+	if (m->stays || !user_mount_defies_copy(u, m))
+		return 0;
+	return err_set(
+		e, CODE_DATA_NOT_COPIED,
+		"service '%s' mounts %s, which leads out of the project and cannot be copied; '--in-place %s' allows that",
+		m->service->name, m->mount.source, m->mount.source);
+}
+
+/* ---- the places ---- */
+
+static bool data_place_holds(const struct data_place *p, const struct user_mount *m)
+{
+	return p->service->host == m->service->host &&
+	       path_below(m->storage.place, p->place);
+}
+
+/* The innermost one that holds the mount, or NULL. */
 static struct data_place *own_data_find(const struct own_data *d,
 					const struct user_mount *m)
 {
-	for (size_t i = 0; i < d->len; i++)
-		if (d->places[i].service->host == m->service->host &&
-		    strcmp(d->places[i].place, m->storage.place) == 0)
-			return &d->places[i];
-	return NULL;
+	struct data_place *found = NULL;
+
+	for (struct data_place *p = d->places; p < d->places + d->len; p++)
+		if (data_place_holds(p, m) &&
+		    (!found || strlen(p->place) > strlen(found->place)))
+			found = p;
+	return found;
+}
+
+/* The same, if it is the whole of that place. */
+static struct data_place *own_data_find_whole(const struct own_data *d,
+					      const struct user_mount *m)
+{
+	struct data_place *p = own_data_find(d, m);
+
+	return p && strcmp(p->place, m->storage.place) == 0 ? p : NULL;
 }
 
 static struct mount_map user_mount_source(const struct user_mount *m)
@@ -160,23 +199,28 @@ static struct mount_map user_mount_source(const struct user_mount *m)
 				  .no_copy = true};
 }
 
-static struct data_place *own_data_new_place(const struct compose *c, struct own_data *d,
+/* The name is new at each start, so that a kept volume of an earlier one is not filled again. */
+static struct data_place *own_data_new_place(const struct startup *u, struct own_data *d,
 					     const struct user_mount *m)
 {
 	struct data_place *p = GROW(d->places, d->len);
 
 	*p = (struct data_place){.place = xstrdup(m->storage.place),
-				 .shown = user_mount_text(c, m),
+				 .shown = user_mount_text(u->compose, m),
 				 .service = m->service,
 				 .source = user_mount_source(m)};
+	if (!m->stays)
+		p->volume = xasprintf("%s_data-%.8s-%zu", u->compose->project, u->up,
+				      d->len);
 	return p;
 }
 
-static int own_data_add(struct startup *u, struct own_data *d, const struct user_mount *m,
-			struct err *e)
+/* A server's data gets a volume of its own wherever it lies, so that it can start empty, and disk faults work. */
+static int own_data_add_server(struct startup *u, struct own_data *d,
+			       const struct user_mount *m, struct err *e)
 {
 	struct engine *en = startup_engine(u, m->service);
-	struct data_place *p = own_data_find(d, m);
+	struct data_place *p = own_data_find_whole(d, m);
 	struct text_list folders = {0};
 	struct image image = {0};
 
@@ -197,83 +241,58 @@ static int own_data_add(struct startup *u, struct own_data *d, const struct user
 	}
 	if (!folders.len)
 		return 0;
-	p = own_data_new_place(u->compose, d, m);
+	p = own_data_new_place(u, d, m);
 	p->folders = folders;
 	return storage_find_user(en, p->place, &p->user, e);
 }
 
-static bool data_place_has_in_data(const struct data_place *p, const char *place)
+/* Docker would create the missing folder of a read-only mount. Only the project's are known to be on this machine. */
+static bool user_mount_changes_storage(const struct startup *u,
+				       const struct user_mount *m)
 {
-	const char *inside = path_below(place, p->place);
+	const struct compose *c = u->compose;
 
-	for (size_t i = 0; inside && i < p->folders.len; i++)
-		if (path_below(inside, p->folders.items[i]))
+	return !m->mount.is_read_only ||
+	       (m->mount.makes_source && !m->stays && !c->has_hosts &&
+		path_below(m->mount.source, c->dir) && !file_exists(m->mount.source));
+}
+
+static bool user_mount_is_inside_copy(const struct user_mounts *all,
+				      const struct user_mount *m)
+{
+	for (const struct user_mount *o = all->items; o < all->items + all->len; o++) {
+		const char *below = path_below(m->storage.place, o->storage.place);
+
+		if (below && *below && !o->stays && !o->mount.is_read_only &&
+		    o->service->host == m->service->host)
 			return true;
+	}
 	return false;
 }
 
-/* Adds its folders of data that are in a place inside it, as paths from there. */
-static void data_place_folders_in(const struct data_place *p, const char *place,
-				  struct text_list *out)
+static void own_data_add_other(const struct user_mounts *all, struct own_data *d,
+			       const struct user_mount *m)
 {
-	const char *inside = path_below(place, p->place);
+	struct data_place *p = own_data_find_whole(d, m);
 
-	for (size_t i = 0; inside && i < p->folders.len; i++)
-		text_list_add_once(out, path_below(p->folders.items[i], inside));
-}
-
-/* The server will see the volume of a mount that has a whole folder of its data, so that is its data, too. */
-static void own_data_add_part(const struct compose *c, struct own_data *d,
-			      const struct user_mount *m)
-{
-	for (size_t i = 0; !m->mount.is_read_only && i < d->len && !own_data_find(d, m);
-	     i++) {
-		const struct service *server = d->places[i].service;
-		struct text_list folders = {0};
-		struct data_place *part;
-
-		if (server->host == m->service->host)
-			data_place_folders_in(&d->places[i], m->storage.place, &folders);
-		if (!folders.len)
-			continue;
-		part = own_data_new_place(c, d, m);
-		part->service = server;
-		part->folders = folders;
-	}
-}
-
-/* Through a folder inside the data, or one that a copied store links to, the run would still reach the original. */
-static void own_data_add_linked(const struct compose *c, struct own_data *d,
-				const struct user_mount *m)
-{
-	bool is_linked = false;
-
-	if (m->mount.is_read_only || storage_is_file(&m->storage))
+	if (!user_mount_changes_storage(all->startup, m) ||
+	    S_ISCHR(place_file_mode(m->storage.place)))
 		return;
-	for (size_t i = 0; i < d->len; i++) {
-		const struct data_place *p = &d->places[i];
-
-		if (p->service->host != m->service->host)
-			continue;
-		if (path_below(p->place, m->storage.place))
-			return;
-		is_linked |= data_place_has_in_data(p, m->storage.place) ||
-			     (p->folders.len && p->service == m->service &&
-			      !m->service->is_kafka && data_store_may_link(&m->mount));
-	}
-	if (is_linked)
-		(void)own_data_new_place(c, d, m);
+	if (!p && (m->stays || !user_mount_is_inside_copy(all, m)))
+		(void)own_data_new_place(all->startup, d, m);
+	/* The copy goes to the user of its service, and root needs none. */
+	else if (p && !p->folders.len && !p->service->spec.user && m->service->spec.user)
+		p->service = m->service;
 }
 
 static int own_data_check_unused(const struct own_data *d, struct err *e)
 {
-	for (size_t i = 0; i < d->len; i++)
-		if (d->places[i].user)
+	for (const struct data_place *p = d->places; p < d->places + d->len; p++)
+		if (p->user && !p->volume)
 			return err_set(
 				e, CODE_DATA_IN_USE,
 				"service '%s' keeps its data in %s, which the running container '%s' has mounted: stop that container, or start without the data: '--data empty'",
-				d->places[i].service->name, d->places[i].shown,
-				d->places[i].user);
+				p->service->name, p->shown, p->user);
 	return 0;
 }
 
@@ -290,36 +309,32 @@ static bool data_place_is_at_rest(const struct own_data *d, const struct data_pl
 	return true;
 }
 
-/* The name is new at each start, so that a kept volume of an earlier one is not filled again. */
-static void own_data_add_volumes(struct startup *u, struct own_data *d,
-				 const struct user_mounts *all)
+static void own_data_add_volumes(struct startup *u, struct own_data *d)
 {
 	struct compose *c = u->compose;
 
-	for (size_t i = 0; i < all->len; i++)
-		own_data_add_part(c, d, &all->items[i]);
-	for (size_t i = 0; i < all->len; i++)
-		own_data_add_linked(c, d, &all->items[i]);
-
-	for (size_t i = 0; i < d->len; i++) {
-		struct data_place *p = &d->places[i];
-		struct resource *r = GROW(c->volumes, c->n_volumes);
-
-		r->key = xasprintf("data-%.8s-%zu", u->up, i + 1);
-		r->name = xasprintf("%s_%s", c->project, r->key);
-		p->volume = xstrdup(r->name);
+	for (struct data_place *p = d->places; p < d->places + d->len; p++) {
+		if (!p->volume)
+			continue;
+		*GROW(c->volumes, c->n_volumes) = (struct resource){
+			.key = xstrdup(p->volume + strlen(c->project) + 1),
+			.name = xstrdup(p->volume)};
 		p->starts_empty = p->folders.len &&
 				  (u->cluster->opts.data == DATA_EMPTY ||
 				   !data_place_is_at_rest(d, p));
 	}
 }
 
+/* ---- the mounts ---- */
+
 /* A mount of the service itself hides one of `volumes_from`. */
 static void user_mount_replace(struct compose *c, const struct user_mount *old,
-			       const char *volume)
+			       const struct data_place *p)
 {
+	const char *inside = path_below(old->storage.place, p->place);
 	struct container_spec *spec = &old->service->spec;
 	struct resource *r = compose_mounted_volume(c, &old->mount);
+	bool was_bound = old->mount.kind == MOUNT_BIND;
 	struct mount_map *m = NULL;
 
 	if (r) {
@@ -333,113 +348,105 @@ static void user_mount_replace(struct compose *c, const struct user_mount *old,
 		m = GROW(spec->mounts, spec->n_mounts);
 	FREE_TEXTS(m->source, m->target, m->options, m->propagation, m->subpath);
 	*m = (struct mount_map){.kind = MOUNT_VOLUME,
-				.source = xstrdup(volume),
+				.source = xstrdup(p->volume),
+				.subpath = *inside ? xstrdup(inside + 1) : NULL,
 				.target = xstrdup(old->mount.target),
+				.original = was_bound ? xstrdup(old->mount.source) : NULL,
 				.is_read_only = old->mount.is_read_only,
-				.no_copy = old->mount.kind == MOUNT_BIND};
+				.no_copy = was_bound};
 }
 
-/* In a folder above the data, such as the whole project, the run's volume hides the original. */
-static void user_mount_cover_data(const struct own_data *d, const struct user_mount *m)
+/* Mounts `cover` where the container would see `place` through `m`. False: it does not see it there. */
+static bool user_mount_cover(const struct user_mount *m, const char *place,
+			     struct mount_map cover)
 {
+	const char *below = path_below(place, m->storage.place);
 	struct container_spec *spec = &m->service->spec;
+	const struct mount_map *there;
 
-	for (size_t i = 0; !m->mount.is_read_only && i < d->len; i++) {
-		const struct data_place *p = &d->places[i];
-		const char *below = path_below(p->place, m->storage.place);
-		const struct mount_map *there;
-		char *target;
+	/* In a read-only mount, Docker cannot create the mount point. */
+	if (!below || !*below || (m->mount.is_read_only && !file_exists(place)))
+		return false;
+	cover.target = path_join(m->mount.target, below + 1);
+	there = mounts_find(spec->mounts, spec->n_mounts, cover.target);
+	if (there && !path_below(m->mount.target, there->target)) {
+		free(cover.target);
+		return true;
+	}
+	cover.source = xstrdup(cover.source);
+	cover.is_read_only = m->mount.is_read_only;
+	*GROW(spec->mounts, spec->n_mounts) = cover;
+	return true;
+}
 
-		if (!p->volume || !below || !*below ||
-		    p->service->host != m->service->host)
-			continue;
-		target = path_join(m->mount.target, below + 1);
-		there = mounts_find(spec->mounts, spec->n_mounts, target);
-		if (there && !path_below(m->mount.target, there->target))
-			free(target);
-		else
-			*GROW(spec->mounts, spec->n_mounts) = (struct mount_map){
-				.kind = MOUNT_VOLUME,
-				.source = xstrdup(p->volume),
-				.target = target,
-				.no_copy = true};
+static void data_place_hide(struct data_place *p, const char *place)
+{
+	if (p)
+		text_list_add_once(&p->hidden, path_below(place, p->place));
+}
+
+/* Through a folder such as the whole project, a service sees the same in a place as all others. */
+static void user_mount_redirect(struct compose *c, const struct own_data *d,
+				const struct text_list *named, const struct user_mount *m)
+{
+	struct data_place *own = own_data_find(d, m);
+
+	if (own && own->volume)
+		user_mount_replace(c, m, own);
+	for (const struct data_place *p = d->places; p < d->places + d->len; p++) {
+		struct mount_map copy = {
+			.kind = MOUNT_VOLUME, .source = p->volume, .no_copy = true};
+
+		if (p->volume && p->service->host == m->service->host &&
+		    user_mount_cover(m, p->place, copy))
+			data_place_hide(own, p->place);
+	}
+	for (size_t i = 0; own && i < named->len; i++) {
+		struct mount_map original = {.kind = MOUNT_BIND,
+					     .source = named->items[i],
+					     .makes_source = true};
+
+		if (user_mount_cover(m, named->items[i], original))
+			data_place_hide(own, named->items[i]);
 	}
 }
 
-/* Single files are settings, unless they are named like a database. */
-static void own_data_note_writable(const struct compose *c, struct own_data *d,
-				   const struct user_mount *m)
+/* ---- all of it ---- */
+
+static int own_data_find_places(struct user_mounts *all, struct text_list *named,
+				struct own_data *out, struct err *e)
 {
-	const char *name = path_last(m->storage.place);
-	char *shown, *text;
-
-	if (m->mount.is_read_only || (storage_is_file(&m->storage) &&
-				      !str_ends(name, "db") && !strstr(name, ".sqlite")))
-		return;
-	shown = user_mount_text(c, m);
-	text = xasprintf("%s (%s)", shown, m->service->name);
-	text_list_add_once(&d->writable, text);
-	FREE_TEXTS(shown, text);
-}
-
-/* A run otherwise has a new volume for each `name` of the file. */
-static void compose_use_fixed_volume_names(struct compose *c)
-{
-	for (size_t i = 0; i < c->n_services; i++)
-		for (size_t k = 0; k < c->services[i].spec.n_mounts; k++) {
-			struct mount_map *m = &c->services[i].spec.mounts[k];
-			const struct resource *r = compose_mounted_volume(c, m);
-
-			if (!r || !r->fixed_name)
-				continue;
-			free(m->source);
-			m->source = xstrdup(r->fixed_name);
-		}
-	for (size_t i = 0; i < c->n_volumes; i++)
-		if (c->volumes[i].fixed_name) {
-			free(c->volumes[i].name);
-			c->volumes[i].name = xstrdup(c->volumes[i].fixed_name);
-		}
-}
-
-static int user_mounts_read(struct user_mounts *l, struct err *e)
-{
-	struct compose *c = l->startup->compose;
+	struct startup *u = all->startup;
+	const struct text_list *names = &u->cluster->opts.in_place;
 	int rc = 0;
 
-	for (size_t i = 0; rc == 0 && i < c->n_services; i++) {
-		if (!c->services[i].left_out)
-			rc = user_mounts_of_service(l, &c->services[i], &c->services[i],
-						    false, e);
-		text_list_release(&l->targets);
-	}
-	return rc;
+	for (size_t i = 0; rc == 0 && i < names->len; i++)
+		rc = compose_find_named(u->compose, names->items[i], named, e);
+	if (rc == 0)
+		rc = user_mounts_read(all, e);
+	for (size_t i = 0; rc == 0 && i < all->len; i++)
+		rc = user_mount_decide(u, named, &all->items[i], e);
+	for (size_t i = 0; rc == 0 && i < all->len; i++)
+		rc = own_data_add_server(u, out, &all->items[i], e);
+	for (size_t i = 0; rc == 0 && i < all->len; i++)
+		own_data_add_other(all, out, &all->items[i]);
+	return rc < 0 ? -1 : own_data_check_unused(out, e);
 }
 
 int own_data_plan(struct startup *u, struct own_data *out, struct err *e)
 {
-	enum data_mode mode = u->cluster->opts.data;
 	struct user_mounts all = {.startup = u};
+	struct text_list named = {0};
 	int rc;
 
-	if (mode == DATA_IN_PLACE)
-		compose_use_fixed_volume_names(u->compose);
-	rc = user_mounts_read(&all, e);
+	startup_use_fixed_volume_names(u);
+	rc = own_data_find_places(&all, &named, out, e);
+	if (rc == 0)
+		own_data_add_volumes(u, out);
 	for (size_t i = 0; rc == 0 && i < all.len; i++)
-		rc = own_data_add(u, out, &all.items[i], e);
-	if (rc == 0 && (mode == DATA_IN_PLACE || mode == DATA_AS_COMPOSE))
-		rc = own_data_check_unused(out, e);
-	else if (rc == 0)
-		own_data_add_volumes(u, out, &all);
-	for (size_t i = 0; rc == 0 && i < all.len; i++) {
-		const struct data_place *p = own_data_find(out, &all.items[i]);
-
-		if (!p)
-			own_data_note_writable(u->compose, out, &all.items[i]);
-		else if (p->volume)
-			user_mount_replace(u->compose, &all.items[i], p->volume);
-		user_mount_cover_data(out, &all.items[i]);
-	}
+		if (!all.items[i].stays)
+			user_mount_redirect(u->compose, out, &named, &all.items[i]);
+	text_list_release(&named);
 	user_mounts_release(&all);
-	return rc;
+	return rc < 0 ? -1 : own_data_check_readers(out, u->cluster->opts.judges, e);
 }

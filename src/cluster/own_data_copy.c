@@ -1,4 +1,5 @@
 /* own_data_copy.c - fills a run's own volumes from the user's storage, and says what was done. */
+#include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "cluster/own_data.h"
@@ -6,6 +7,7 @@
 enum {
 	COPY_TOO_LARGE = 70,
 	COPY_NEEDS_ITS_DISK = 71,
+	COPY_WAS_FILE = 72,
 	COPY_LACKS_TOOLS = 127,
 	COPY_POLL_MS = 200,
 	COPY_MAX_MS = 15 * 60 * 1000
@@ -13,39 +15,52 @@ enum {
 
 #define NEEDS_ITS_DISK "MySQL can open it only on a disk that ignores letter case"
 
+/* What a volume calls the copy of a single file. */
+#define COPIED_FILE "file"
+
 /*
  * Copies /from to /to, but for the content of the folders that are its arguments. It needs only what busybox has.
- * Docker Desktop shows a host's files as those of any user that looks, so the copy is given to the service's user.
- * DATA has a folder on each line. MySQL 8 notes lower_case_table_names=2 there, which it refuses on a volume.
+ * Docker Desktop shows a host's files as those of any user that looks, so what root seems to own is given to the
+ * service's user, and so is a server's data. DATA has a folder of that on each line. MySQL 8 notes
+ * lower_case_table_names=2 there, which it refuses on a volume. Files may vanish meanwhile, as those of an editor do.
  */
 static const char copy_script[] =
-	"for tool in cp du stat chown chmod mkdir; do command -v $tool >/dev/null || exit 127; done\n"
+	"for tool in cp du stat chown chmod mkdir grep; do command -v $tool >/dev/null || exit 127; done\n"
+	"export LC_ALL=C\n"
 	"walk() {\n"
 	"  local at=\"$1\" holds= path; shift\n"
 	"  for path; do\n"
 	"    case \"/from$path/\" in \"$at/\") holds=all; break ;; \"$at\"/*) holds=some ;; esac\n"
 	"  done\n"
-	"  if [ -z \"$holds\" ] && [ \"$at\" != /from ]; then whole \"$at\"; return; fi\n"
+	"  if [ -L \"$at\" ] || [ ! -d \"$at\" ]; then whole \"$at\"; return; fi\n"
 	"  mkdir -p \"/to${at#/from}\"\n"
 	"  chown \"$(stat -c %u:%g \"$at\")\" \"/to${at#/from}\"\n"
 	"  chmod \"$(stat -c %a \"$at\")\" \"/to${at#/from}\"\n"
-	"  [ \"$holds\" != all ] || return 0\n"
+	"  case $holds in all) return ;; '') whole \"$at/.\"; return ;; esac\n"
 	"  for path in \"$at\"/* \"$at\"/.[!.]* \"$at\"/..?*; do\n"
 	"    if [ -e \"$path\" ] || [ -L \"$path\" ]; then walk \"$path\" \"$@\"; fi\n"
 	"  done\n"
 	"}\n"
+	"to=/to\n"
+	"[ ! -f /from ] || to=/to/" COPIED_FILE "\n"
 	"if [ -e /from ]; then\n"
-	"  [ -d /from ] || { echo it is no folder; exit 1; }\n"
-	"  printf %s \"${DATA:-}\" | while IFS= read -r path; do\n"
+	"  [ -d /from ] || [ -f /from ] || { echo it is no file and no folder; exit 1; }\n"
+	"  printf %s \"$DATA\" | while IFS= read -r path; do\n"
+	"    for left; do [ \"$left\" != \"$path\" ] || continue 2; done\n"
 	"    if grep -qs 'LCTN=2;' \"/from$path/mysql.ibd\"; then exit 71; fi\n"
 	"  done\n"
 	"  kib=0\n"
-	"  whole() { n=$(du -sk \"$1\"); kib=$((kib + ${n%%[!0-9]*})); [ $kib -le $MAX_KIB ] || exit 70; }\n"
+	"  whole() { n=$(du -sk \"$1\" || :); kib=$((kib + ${n%%[!0-9]*} + 0)); [ $kib -le $MAX_KIB ] || exit 70; }\n"
 	"  walk /from \"$@\"\n"
-	"  whole() { cp -RpP \"$1\" \"/to${1#/from}\"; }\n"
+	"  whole() {\n"
+	"    said=$(cp -RpP \"$1\" \"$to${1#/from}\" 2>&1) && return\n"
+	"    if echo \"$said\" | grep -v 'No such file'; then exit 1; fi\n"
+	"  }\n"
 	"  walk /from \"$@\"\n"
 	"fi\n"
-	"case $OWNER in '' | 0 | 0:* | root | root:*) ;; *) chown -hR \"$OWNER\" /to || chmod -R a+rwX /to ;; esac\n";
+	"[ -n \"$DATA\" ] || [ \"$(stat -c %u $to)\" = 0 ] || OWNER=\n"
+	"case $OWNER in '' | 0 | 0:* | root | root:*) ;; *) chown -hR \"$OWNER\" /to || chmod -R a+rwX /to ;; esac\n"
+	"[ $to = /to ] || exit 72\n";
 
 struct data_copy {
 	struct startup *startup;
@@ -59,7 +74,7 @@ static char *data_folders_variable(const struct data_place *p)
 	struct strbuf text = STRBUF_INIT;
 
 	strbuf_addstr(&text, "DATA=");
-	for (size_t i = 0; !p->starts_empty && i < p->folders.len; i++)
+	for (size_t i = 0; i < p->folders.len; i++)
 		strbuf_addf(&text, "%s\n", p->folders.items[i]);
 	return strbuf_detach(&text);
 }
@@ -80,6 +95,7 @@ static void data_copy_spec(const struct data_copy *c, const char *image,
 		text_list_add(&s->entrypoint, words[i]);
 	if (p->starts_empty)
 		text_list_copy(&s->entrypoint, &p->folders);
+	text_list_copy(&s->entrypoint, &p->hidden);
 	text_list_take(&s->env, xasprintf("MAX_KIB=%d", DATA_COPY_MAX_GIB * 1024 * 1024));
 	text_list_take(&s->env, xasprintf("OWNER=%s", c->owner));
 	text_list_take(&s->env, data_folders_variable(p));
@@ -158,12 +174,15 @@ static int data_copy_wait(const struct data_copy *c, const char *id, int *out_co
 		       COPY_MAX_MS / 60000);
 }
 
-static int data_copy_failed(const struct data_copy *c, const char *id, int code,
-			    struct err *e)
+static int data_copy_conclude(const struct data_copy *c, const char *id, int code,
+			      struct err *e)
 {
 	struct strbuf log = STRBUF_INIT;
 	struct err unread = {0};
 
+	c->place->is_file = code == COPY_WAS_FILE;
+	if (code == 0 || code == COPY_WAS_FILE)
+		return 0;
 	if (code == COPY_TOO_LARGE)
 		return err_set(e, CODE_DATA_NOT_COPIED, "it has more than %d GiB",
 			       DATA_COPY_MAX_GIB);
@@ -191,7 +210,7 @@ static int data_copy_run(const struct data_copy *c, const struct service *image_
 	if (container_start(c->engine, id, e) == ENGINE_FAILED)
 		*out_code = COPY_LACKS_TOOLS;
 	else if (data_copy_wait(c, id, out_code, e) == 0)
-		rc = *out_code == 0 ? 0 : data_copy_failed(c, id, *out_code, e);
+		rc = data_copy_conclude(c, id, *out_code, e);
 	(void)container_remove(c->engine, id, true, true, &ignored);
 	free(id);
 	return rc;
@@ -215,6 +234,25 @@ static bool data_place_is_alone(const struct own_data *d, const struct data_plac
 		    d->places[i].folders.len)
 			return false;
 	return true;
+}
+
+static int data_place_fail(const struct data_place *p, const struct err *why,
+			   struct err *e)
+{
+	const char *name = p->shown +
+			   (str_starts(p->shown, "volume ") ? strlen("volume ") : 0);
+
+	if (why->kind == ERR_INTERRUPTED) {
+		*e = *why;
+		return -1;
+	}
+	return err_set(
+		e, CODE_DATA_NOT_COPIED,
+		"cannot copy %s, which service '%s' can write to: %.250s; %s, and '--in-place %s' works on the original",
+		p->shown, p->service->name, why->msg,
+		p->folders.len ? "'--data empty' starts without it"
+			       : "a mount with ':ro' needs no copy",
+		name);
 }
 
 /* In the service's image, which knows the name of its user; without a shell there, in Kafka's. */
@@ -243,14 +281,47 @@ static int data_place_fill(struct startup *u, const struct own_data *d,
 		p->starts_empty = p->needs_its_disk = true;
 		return data_place_fill(u, d, p, e);
 	}
-	if (rc < 0 && why.kind == ERR_INTERRUPTED)
-		*e = why;
-	else if (rc < 0)
-		(void)err_set(
-			e, CODE_DATA_NOT_COPIED,
-			"cannot copy %s, the data of service '%s': %.250s; '--data empty' starts without it, '--data in-place' works on the original",
-			p->shown, p->service->name, why.msg);
-	return rc;
+	return rc < 0 ? data_place_fail(p, &why, e) : 0;
+}
+
+/* ---- parts of a volume ---- */
+
+/* Before API 1.45 Docker mounts only whole volumes, and later only parts that exist. So a part is bound by its path. */
+static void mount_bind_part(struct mount_map *m, const struct data_place *p,
+			    const char *mountpoint)
+{
+	const char *part = p->is_file ? COPIED_FILE : m->subpath;
+
+	if (!part || m->kind != MOUNT_VOLUME || !str_is(m->source, p->volume))
+		return;
+	free(m->source);
+	m->source = path_join(mountpoint, part);
+	free(m->subpath);
+	m->subpath = NULL;
+	m->kind = MOUNT_BIND;
+	m->no_copy = false;
+	m->makes_source = true;
+}
+
+static int data_place_bind_parts(struct startup *u, const struct data_place *p,
+				 struct err *e)
+{
+	const struct compose *c = u->compose;
+	struct volume v = {0};
+	enum engine_result result = volume_inspect(startup_engine(u, p->service),
+						   p->volume, &v, e);
+
+	if (result == ENGINE_GONE)
+		return err_set(e, CODE_DATA_NOT_COPIED,
+			       "volume '%s' was removed from outside; start again",
+			       p->volume);
+	if (result == ENGINE_FAILED)
+		return -1;
+	for (const struct service *s = c->services; s < c->services + c->n_services; s++)
+		for (size_t i = 0; i < s->spec.n_mounts; i++)
+			mount_bind_part(&s->spec.mounts[i], p, v.mountpoint);
+	volume_release(&v);
+	return 0;
 }
 
 /* ---- the line ---- */
@@ -296,15 +367,12 @@ int own_data_fill(struct startup *u, struct own_data *d, struct err *e)
 	int rc = 0;
 
 	for (size_t i = 0; i < d->len; i++)
-		if (d->places[i].volume && data_place_fill(u, d, &d->places[i], e) < 0)
+		if (d->places[i].volume &&
+		    (data_place_fill(u, d, &d->places[i], e) < 0 ||
+		     data_place_bind_parts(u, &d->places[i], e) < 0))
 			return -1;
 	for (size_t i = 0; i < ARRAY_LEN(data_outcomes); i++)
 		own_data_describe(d, i, &line);
-	if (d->writable.len)
-		strbuf_addf(&line, "%sservices can write to",
-			    line.len ? "; " : "your data: ");
-	for (size_t i = 0; i < d->writable.len; i++)
-		strbuf_addf(&line, "%s %s", i ? "," : "", d->writable.items[i]);
 	if (line.len && u->cluster->opts.data != DATA_AS_COMPOSE)
 		rc = startup_report(u, strbuf_text(&line), e);
 	strbuf_release(&line);

@@ -142,6 +142,7 @@ struct container_ref {
 	size_t engine;
 	char *id;
 	char *name;
+	bool is_fence;
 };
 
 struct removal {
@@ -151,6 +152,7 @@ struct removal {
 	const char *only_name; /* NULL: containers of any name */
 	struct container_ref *containers;
 	size_t n_containers;
+	bool is_at_fence; /* It goes last, because a service may have test traffic to pass on. */
 	const struct progress *progress;
 	struct err *gone; /* of each engine: why it is not asked any more */
 };
@@ -182,9 +184,13 @@ static int remove_container(void *arg, size_t i, struct err *e)
 	struct removal *r = arg;
 	const struct container_ref *c = &r->containers[i];
 	struct engine_pool *pool = &r->engines->pools[c->engine];
-	struct engine *en = pool_take(pool, NULL, e);
-	int rc = en ? remove_until_gone(en, c->id, e) : -1;
+	struct engine *en;
+	int rc;
 
+	if (c->is_fence != r->is_at_fence)
+		return 0;
+	en = pool_take(pool, NULL, e);
+	rc = en ? remove_until_gone(en, c->id, e) : -1;
 	pool_put(pool, en);
 	if (rc == 0)
 		return 0;
@@ -271,7 +277,8 @@ static int list_containers(struct removal *r, struct engine *en, size_t engine,
 		*GROW(r->containers, r->n_containers) = (struct container_ref){
 			.engine = engine,
 			.id = xstrdup(list.items[i].id),
-			.name = xstrdup(list.items[i].name)};
+			.name = xstrdup(list.items[i].name),
+			.is_fence = str_is(role, FENCE_ROLE)};
 	}
 	container_list_release(&list);
 	return rc;
@@ -288,6 +295,9 @@ static int remove_containers(struct removal *r, size_t *out_n, struct err *e)
 		(void)progress_reportf(r->progress, "removing %zu container%s", n,
 				       n == 1 ? "" : "s");
 	removed = parallel(n, remove_container, removal_tick, r, &why);
+	r->is_at_fence = true;
+	for (size_t i = 0; removed == 0 && i < n; i++)
+		removed = remove_container(r, i, &why);
 	*out_n += removed == 0 ? n : 0;
 	return keep_first(rc, e, removed, &why);
 }

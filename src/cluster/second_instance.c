@@ -68,6 +68,8 @@ static int second_instance_create(struct docker_cluster *d, struct engine *en,
 
 	service_spec_init(&spec, &labels, s, image, image, false);
 	spec_drop_identity(&spec);
+	service_spec_mark(&spec, d->compose, s,
+			  d->compose->n_services + (size_t)(s - d->compose->services));
 	free(spec.name);
 	spec.name = second_instance_name(service);
 	labels_beside(d->compose->project, SECOND_ROLE, d->opts.run_id, NULL,

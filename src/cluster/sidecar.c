@@ -61,14 +61,19 @@ static void sidecar_fill_spec(const struct sidecar *s, struct container_spec *sp
 	text_list_add(&spec->entrypoint, "sh");
 	text_list_add(&spec->entrypoint, "-c");
 	text_list_add(&spec->entrypoint, s->job.script);
-	spec->network_mode = xasprintf("container:%s", s->node->container);
+	if (s->job.is_on_host) {
+		spec->network_mode = xstrdup("host");
+		spec->userns_mode = xstrdup("host");
+	} else {
+		spec->network_mode = xasprintf("container:%s", s->node->container);
+	}
 	spec->log_driver = xstrdup("none");
 	spec->is_held = spec->auto_remove = spec->read_only = true;
 	text_list_add(&spec->health.test, "NONE");
 	helper_put_rights(spec, s->job.caps);
 	(void)cpu_priority_apply(d, s->node->host, spec);
-	labels_beside(d->base.topology.project, "helper", d->opts.run_id, NULL,
-		      &spec->labels);
+	labels_beside(d->base.topology.project, s->job.role ? s->job.role : "helper",
+		      d->opts.run_id, NULL, &spec->labels);
 }
 
 static void sidecar_on_frame(void *arg, enum frame_stream stream, const char *bytes,
@@ -135,21 +140,48 @@ void sidecar_close_input(struct sidecar *s)
 	s->input = NULL;
 }
 
+void sidecar_leave(struct sidecar *s)
+{
+	sidecar_close_input(s);
+	container_held_release(s->output);
+	free(s->name);
+	free(s);
+}
+
 void sidecar_remove(struct sidecar *s)
 {
 	struct engine_pool *pool = sidecar_pool(s->cluster, s->node);
 	struct err e = {0};
 	struct engine *en = pool_take(pool, NULL, &e);
 
-	sidecar_close_input(s);
-	container_held_release(s->output);
 	if (!en || container_remove(en, s->name, true, true, &e) == ENGINE_FAILED)
 		log_warning(CODE_HELPER_STAYS, "cluster",
 			    "helper '%s' may stay until 'kchaos down %s': %s", s->name,
 			    s->cluster->topology.project, e.msg);
 	pool_put(pool, en);
-	free(s->name);
-	free(s);
+	sidecar_leave(s);
+}
+
+int sidecar_exec(const struct sidecar *s, const char *script, const char *argument,
+		 struct err *e)
+{
+	const char *const words[] = {"sh", "-c", script, argument};
+	struct engine_pool *pool = sidecar_pool(s->cluster, s->node);
+	struct engine *en = pool_take(pool, NULL, e);
+	enum engine_result result = ENGINE_FAILED;
+	struct exec_result done = {0};
+	struct exec_spec spec = {0};
+
+	for (size_t i = 0; i < ARRAY_LEN(words); i++)
+		text_list_add(&spec.cmd, words[i]);
+	if (en)
+		result = container_exec(en, s->name, &spec, &done, e);
+	pool_put(pool, en);
+	text_list_release(&spec.cmd);
+	exec_result_release(&done);
+	if (result == ENGINE_GONE)
+		return err_set(e, CODE_HELPER_FAILED, "helper '%s' has ended", s->name);
+	return result == ENGINE_FAILED ? -1 : 0;
 }
 
 /* ---- its node ---- */

@@ -23,6 +23,8 @@ int sidecar_prepare(struct cluster *c, const struct node *node, struct err *e);
 struct sidecar_job {
 	const char *script; /* for `sh -c`, as root */
 	const char *caps;
+	bool is_on_host;  /* in the network of the node's host instead */
+	const char *role; /* of its label; NULL: "helper" */
 	void (*output)(void *arg, bool is_stderr, const char *bytes, size_t n);
 	void *arg;
 };
@@ -35,6 +37,11 @@ struct sidecar *sidecar_start(struct cluster *c, const struct node *node,
 bool sidecar_read(struct sidecar *s, int timeout_ms);
 void sidecar_close_input(struct sidecar *s);
 void sidecar_remove(struct sidecar *s);
+/* Instead of that, for a script that outlasts its input: its container goes with the project. */
+void sidecar_leave(struct sidecar *s);
+/* Runs `sh -c SCRIPT ARGUMENT` in its container, from any thread. */
+int sidecar_exec(const struct sidecar *s, const char *script, const char *argument,
+		 struct err *e);
 
 /* When the node's process was started, by the clock of its host; NEVER: it does not run. */
 int sidecar_node_start(struct cluster *c, const struct node *node, int64_t *out_wall_ns,

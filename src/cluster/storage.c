@@ -94,13 +94,45 @@ static int volume_is_only_of(struct engine *en, const char *project, const char 
 }
 
 /* Docker Desktop reports the folders of a Mac below /host_mnt. */
-static char *place_of_path(const char *path)
+char *place_of_path(const char *path)
 {
 	const char *plain = str_starts(path, "/host_mnt/") ? path + strlen("/host_mnt")
 							   : path;
-	char *real = realpath(plain, NULL);
+	char *real = realpath(plain, NULL), *trimmed, *dir, *above;
 
-	return real ? real : path_trimmed(plain);
+	if (real)
+		return real;
+	trimmed = path_trimmed(plain);
+	if (*trimmed != '/' || !trimmed[1])
+		return trimmed;
+	dir = path_dir(trimmed);
+	above = place_of_path(dir);
+	real = xasprintf("%s/%s", above[1] ? above : "", path_last(trimmed));
+	FREE_TEXTS(trimmed, dir, above);
+	return real;
+}
+
+/* 1: it binds a path inside a volume of kchaos, as a part of a run's copy does. */
+static int mount_is_part_of_own(struct engine *en, const char *project,
+				const struct mount_map *m, struct err *e)
+{
+	const char *at = m->kind == MOUNT_BIND ? strstr(m->source, "/volumes/") : NULL;
+	const char *rest = at ? at + strlen("/volumes/") : "";
+	size_t len = strcspn(rest, "/");
+	struct volume v = {0};
+	enum engine_result result;
+	char *name;
+	bool is;
+
+	if (!str_starts(rest + len, "/_data/"))
+		return 0;
+	name = xstrndup(rest, len);
+	result = volume_inspect(en, name, &v, e);
+	is = result == ENGINE_DONE && volume_is_own(&v, project) &&
+	     path_below(m->source, v.mountpoint);
+	volume_release(&v);
+	free(name);
+	return result == ENGINE_FAILED ? -1 : is;
 }
 
 static char *place_of_volume(const struct volume *v, const struct mount_map *m)
@@ -138,9 +170,12 @@ static int storage_locate(struct engine *en, const struct mount_map *m,
 int storage_of_mount(struct engine *en, const char *project, const struct mount_map *m,
 		     struct storage *out, struct err *e)
 {
-	if (storage_locate(en, m, out, e) < 0)
+	int is_part = mount_is_part_of_own(en, project, m, e);
+
+	*out = (struct storage){0};
+	if (is_part < 0 || storage_locate(en, m, out, e) < 0)
 		return -1;
-	out->is_own = !out->place ||
+	out->is_own = is_part || !out->place ||
 		      (out->volume.name && volume_is_own(&out->volume, project));
 	if (out->volume.name && mount_is_anonymous(m, &out->volume))
 		return volume_is_only_of(en, project, m->source, &out->is_own, e);

@@ -19,6 +19,9 @@ struct storage {
 };
 void storage_release(struct storage *s);
 
+/* The `place` of an absolute path, which need not exist. Caller frees. */
+char *place_of_path(const char *path);
+
 /* Of a mount of a container of this project. */
 int storage_of_mount(struct engine *en, const char *project, const struct mount_map *m,
 		     struct storage *out, struct err *e);

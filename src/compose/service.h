@@ -153,6 +153,7 @@ struct compose {
 	/* in the order of the file, without those that are off */
 	struct service *services;
 	size_t n_services;
+	bool is_fenced; /* its containers are kept from the outside (cluster/fence.h) */
 	bool is_near; /* made from this machine's containers, which are reached directly */
 	struct resource *networks;
 	size_t n_networks;

@@ -44,14 +44,21 @@ bool service_mounts(const struct service *s, const char *path)
 	return mounts_find(s->spec.mounts, s->spec.n_mounts, path) != NULL;
 }
 
+const char *mount_host_path(const struct mount_map *m)
+{
+	if (m->original)
+		return m->original;
+	return m->kind == MOUNT_BIND ? m->source : NULL;
+}
+
 char *service_file_source(const struct service *s, const char *path)
 {
 	const struct mount_map *m =
 		s->map ? mounts_find(s->spec.mounts, s->spec.n_mounts, path) : NULL;
 
-	if (!m || m->kind != MOUNT_BIND || !m->source)
+	if (!m || !mount_host_path(m))
 		return NULL;
-	return xasprintf("%s%s", m->source, path_below(path, m->target));
+	return xasprintf("%s%s", mount_host_path(m), path_below(path, m->target));
 }
 
 static bool is_regular(const char *path)
@@ -200,14 +207,16 @@ void folder_files_list(const char *dir, struct text_list *out)
 
 static void walk_mount(struct folder_walk *w, const struct mount_map *m)
 {
-	if (m->kind != MOUNT_BIND || !m->source)
+	const char *source = mount_host_path(m);
+
+	if (!source)
 		return;
-	if (is_regular(m->source) && str_ends(m->target, w->ending)) {
+	if (is_regular(source) && str_ends(m->target, w->ending)) {
 		text_list_add(w->out, m->target);
-	} else if (!is_regular(m->source)) {
+	} else if (!is_regular(source)) {
 		char *target = path_trimmed(m->target);
 
-		walk_folder(w, m->source, target, 0);
+		walk_folder(w, source, target, 0);
 		free(target);
 	}
 }

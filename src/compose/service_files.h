@@ -20,6 +20,9 @@ const char *path_below(const char *path, const char *folder);
 const struct mount_map *mounts_find(const struct mount_map *mounts, size_t len,
 				    const char *path);
 
+/* The folder or file of this machine that it has, itself or as a copy; or NULL. */
+const char *mount_host_path(const struct mount_map *m);
+
 /* Is something mounted there, whatever it is? */
 bool service_mounts(const struct service *s, const char *path);
 

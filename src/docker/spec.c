@@ -37,7 +37,7 @@ void mount_maps_free(struct mount_map *m, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {
 		FREE_TEXTS(m[i].source, m[i].target, m[i].options, m[i].propagation,
-			   m[i].subpath);
+			   m[i].subpath, m[i].original);
 	}
 	free(m);
 }

@@ -32,7 +32,8 @@ struct mount_map {
 	bool no_copy; /* MOUNT_VOLUME: the image's files are not copied into a new one */
 		      /* MOUNT_VOLUME, in a state: the container asked for it by name. */
 	bool is_named;
-	char *subpath; /* MOUNT_VOLUME: a folder of it, or NULL; from API 1.45 on */
+	char *subpath;  /* MOUNT_VOLUME: a folder of it, or NULL; from API 1.45 on */
+	char *original; /* the path of this machine that it is a copy of, or NULL */
 };
 
 void mount_maps_free(struct mount_map *m, size_t n);

@@ -7,6 +7,7 @@ void volume_release(struct volume *v)
 {
 	free(v->name);
 	free(v->driver);
+	free(v->mountpoint);
 	pair_list_release(&v->labels);
 	pair_list_release(&v->options);
 	*v = (struct volume){0};
@@ -44,7 +45,9 @@ enum engine_result volume_remove(struct engine *en, const char *name, struct err
 
 static void volume_read(const json_t *o, struct volume *out)
 {
-	*out = (struct volume){.name = js_dup(o, "Name"), .driver = js_dup(o, "Driver")};
+	*out = (struct volume){.name = js_dup(o, "Name"),
+			       .driver = js_dup(o, "Driver"),
+			       .mountpoint = js_dup(o, "Mountpoint")};
 	js_pairs(o, "Labels", &out->labels);
 	js_pairs(o, "Options", &out->options);
 }

@@ -28,6 +28,7 @@ enum engine_result volume_remove(struct engine *en, const char *name, struct err
 struct volume {
 	char *name;
 	char *driver;
+	char *mountpoint; /* its folder on the machine of the Docker daemon */
 	struct pair_list labels;
 	struct pair_list options; /* as it was made with */
 };

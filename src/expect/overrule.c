@@ -100,6 +100,18 @@ static struct caveat *overrule_by_unserved_load(const struct overruling *o)
 	return NULL;
 }
 
+static struct caveat *overrule_by_fence(const struct overruling *o)
+{
+	const struct timeline *t = &o->f->run->timeline;
+
+	for (size_t i = 0; i < t->len; i++)
+		if (fact_id(&t->at[i].fact) == FACT_OUTSIDE_BLOCKED)
+			return caveat_new(
+				CODE_PHASE_UNFINISHED,
+				message_text(fact_value(&t->at[i].fact, "error")));
+	return NULL;
+}
+
 /* ---- of a run that would pass ---- */
 
 static struct caveat *overrule_by_experiment(const struct overruling *o)
@@ -178,6 +190,8 @@ static const struct overrule_row {
 	{overrule_by_no_traffic, OVER_PASS | OVER_INCONCLUSIVE, 0},
 	/* The load was not served before the first fault, so a later outage may have the same cause. */
 	{overrule_by_unserved_load, OVER_FAIL, 0},
+	/* kchaos has kept a service from a server that it needs. */
+	{overrule_by_fence, OVER_ANY, 0},
 	/* A run does not pass without its faults, ids, conditions and phases, also if no expectation is about them. */
 	{overrule_by_experiment, OVER_PASSING_RUN, 0},
 	{overrule_by_any_until, OVER_PASSING_RUN, 0},

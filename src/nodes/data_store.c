@@ -14,9 +14,9 @@ static const char common_folders[] =
 /* Files by which a folder is known whatever its service is called. */
 static const char *const store_files[] = {
 	"PG_VERSION",           "ibdata1",       "WiredTiger", "meta.properties",
-	"data/meta.properties", "appendonlydir", ".minio.sys"};
+	"data/meta.properties", "appendonlydir", "dump.rdb",   ".minio.sys"};
 
-/* A copy of a database would still write to these. */
+/* These fit only the data that they were written with. */
 static const char *const side_folders[] = {"tablespace", "tblspc",  "pg_wal",
 					   "/wal",       "archive", "binlog"};
 
@@ -25,7 +25,7 @@ static const char *const data_options[] = {"--datadir", "--dbpath",       "--dat
 
 void data_store_variable(const char *key, const char *value, struct text_list *out)
 {
-	if (word_list_has("REDIS_DOWNLOAD_SHA VALKEY_VERSION", key))
+	if (word_list_has("REDIS_VERSION VALKEY_VERSION", key))
 		text_list_add(out, "/data");
 	if (!word_list_has(
 		    "PGDATA POSTGRES_INITDB_WALDIR POSTGRESQL_DATA_DIR ZOO_DATA_DIR ZOO_DATA_LOG_DIR ETCD_DATA_DIR KAFKA_LOG_DIRS KAFKA_CFG_LOG_DIRS",
@@ -93,18 +93,6 @@ static void data_store_find_files(const char *source, const char *target,
 			text_list_take(out, path_dir(inside));
 		FREE_TEXTS(path, inside);
 	}
-}
-
-bool data_store_may_link(const struct mount_map *m)
-{
-	static const char *const others[] = {"/etc/",  "/run/",  "initdb", "conf",
-					     "cert",   "backup", "dump",   "export",
-					     "result", "report", "/out"};
-
-	for (size_t i = 0; i < ARRAY_LEN(others); i++)
-		if (strstr(m->target, others[i]))
-			return false;
-	return true;
 }
 
 void data_store_folders(const struct service *s, const struct text_list *known,

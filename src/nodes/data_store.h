@@ -1,6 +1,7 @@
 /*
  * data_store.h - where brokers, databases and other data stores keep their data in a container.
  *
+ * Such data may start empty, and must not have two servers. What a run protects does not depend on it.
  * Owner: the caller. Threads: any. Fails: never.
  */
 #ifndef NODES_DATA_STORE_H
@@ -17,8 +18,5 @@ void data_store_folders(const struct service *s, const struct text_list *known,
 
 /* Adds the folders that a variable such as PGDATA names. */
 void data_store_variable(const char *key, const char *value, struct text_list *out);
-
-/* May a store's data lead to this other mount of it, as to a tablespace? Not to settings and results. */
-bool data_store_may_link(const struct mount_map *m);
 
 #endif

@@ -456,8 +456,7 @@ void settings_file_candidates(const struct service *s, struct text_list *out)
 	for (size_t i = 0; !named && i < s->spec.n_mounts; i++) {
 		const struct mount_map *m = &s->spec.mounts[i];
 
-		if (m->kind != MOUNT_BIND ||
-		    service_env(s, "KAFKA_PROCESS_ROLES", NULL) ||
+		if (!mount_host_path(m) || service_env(s, "KAFKA_PROCESS_ROLES", NULL) ||
 		    service_env(s, "KAFKA_CFG_PROCESS_ROLES", NULL))
 			continue;
 		if (str_ends(m->target, ".properties"))

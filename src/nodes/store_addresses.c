@@ -14,9 +14,10 @@ enum { STORE_URL_MAX = 2048 };
 	"host hosts hostname pghost hostaddr server servers addr addrs address addresses broker brokers bootstrap bootstrapservers endpoint points"
 #define UNRELATED_WORDS \
 	"password pgpassword passwd pass pwd secret token user username listeners proxy image"
+#define MESSAGE_WORDS "smtp smtps amqp amqps rabbitmq mqtt mqtts nats stomp webhook"
 /* Servers beside a Kafka. */
 #define NEIGHBOUR_WORDS \
-	"zookeeper zk registry rest ui ksql ksqldb connect exporter metrics http rabbitmq amqp"
+	"mqtt zookeeper zk registry rest ui ksql ksqldb connect exporter metrics http rabbitmq amqp"
 
 /* ---- kinds ---- */
 
@@ -29,7 +30,7 @@ static char store_lower_case(char c)
 static bool setting_is_unrelated(const char *name)
 {
 	return name_ends_with_word(name, UNRELATED_WORDS) ||
-	       name_has_word(name, "advertised advertise listen bind jmx root mqtt");
+	       name_has_word(name, "advertised advertise listen bind jmx root");
 }
 
 const struct store *store_kind_of_name(const char *name)
@@ -123,6 +124,7 @@ static const char *store_read_address(const char *p, struct store_address *a)
 		a->host[i] = store_lower_case(p[brackets + i]);
 	a->host[n] = '\0';
 	a->port = 0;
+	a->takes_messages = false;
 	if (!host_is_ip_address(a->host) &&
 	    (!isalnum((unsigned char)*p) || strspn(p, "0123456789.-") == n))
 		return NULL;
@@ -134,8 +136,9 @@ static const char *store_read_address(const char *p, struct store_address *a)
 
 static void store_scan_report(const struct store_scan *s, struct store_address *a)
 {
-	if (!a->kind || setting_is_unrelated(s->key))
+	if (setting_is_unrelated(s->key))
 		return;
+	a->takes_messages |= name_has_word(s->key, MESSAGE_WORDS);
 	(void)snprintf(a->setting, sizeof(a->setting), "%s",
 		       s->variable ? s->variable : s->key);
 	s->fn(s->arg, a);
@@ -172,6 +175,7 @@ static const char *store_scan_url(const struct store_scan *s, const char *scheme
 	while (!name_has_word(scheme, "sqlite file unix") &&
 	       (end = store_read_address(p, &a))) {
 		a.kind = kind ? kind : store_kind_of_port(a.port);
+		a.takes_messages = name_has_word(scheme, MESSAGE_WORDS);
 		store_scan_report(s, &a);
 		if (*end != ',' || str_starts(end + 1 + host_span(end + 1), "://"))
 			return end + (*end == ',' ? 0 : strcspn(end, " \t\r\n\"'"));
@@ -234,7 +238,10 @@ static void store_scan_value(const struct store_scan *s, const char *p)
 		a.kind = store_kind_of_setting(s->key);
 	if (!a.kind && is_host)
 		a.kind = store_kind_of_line(s, p);
-	store_scan_report(s, &a);
+	/* "orders:3" is no address. */
+	if (a.kind || host_cannot_be_code(a.host) ||
+	    ((is_host || s->variable) && strpbrk(a.host, ".:")))
+		store_scan_report(s, &a);
 }
 
 /* Behind "name=", "name: ", "\"name\":" or "--name ". NULL: the word is no name of a setting. */

@@ -1,7 +1,7 @@
 /*
- * store_addresses.h - the addresses of a Kafka or a database in a text of unknown format.
+ * store_addresses.h - the addresses of servers in a text of unknown format.
  *
- * An address counts by the scheme of its URL, by its port, or by the name of its setting. No result has credentials.
+ * Each URL counts, and each value of a setting that is named like a host. The scheme, the port or that name tell its kind. No result has credentials.
  * Owner: the caller. Threads: any. Fails: never.
  */
 #ifndef NODES_STORE_ADDRESSES_H
@@ -12,7 +12,9 @@
 enum { STORE_NAME_SIZE = 256 };
 
 struct store_address {
-	const struct store *kind;
+	const struct store *kind; /* NULL: neither a Kafka nor a database */
+	/* Of no kind, but a mail server or a queue. Other addresses may be links that nothing follows. */
+	bool takes_messages;
 	char setting[STORE_NAME_SIZE]; /* "": unknown */
 	char host[STORE_NAME_SIZE];    /* in lower case */
 	int port;                      /* 0: not given */

@@ -4,7 +4,6 @@
 #include "base/os.h"
 #include "capture/capture.h"
 #include "capture/log_check.h"
-#include "cluster/sidecar.h"
 
 #define LOG_CHECK_MAX_NS (300 * NS_PER_S)
 
@@ -39,10 +38,10 @@ static void run_capture_begin(struct running_scenario *r)
 	cluster_set_progress(r->cluster, NULL, NULL);
 }
 
-static void run_capture_on_start_step(void *arg)
+void running_start_capture(struct running_scenario *r)
 {
-	struct running_scenario *r = arg;
-
+	if (!r->capture)
+		return;
 	run_capture_begin(r);
 	capture_attach(r->capture->capture, false);
 }
@@ -59,7 +58,6 @@ int running_open_capture(struct running_scenario *r, struct err *e)
 		return -1;
 	r->capture = xcalloc(1, sizeof(*r->capture));
 	r->capture->decoder = decoder;
-	cluster_on_start_step(r->cluster, run_capture_on_start_step, r);
 	return 0;
 }
 
@@ -113,7 +111,6 @@ void running_end_capture(struct running_scenario *r)
 {
 	if (!r->capture || r->capture->has_ended)
 		return;
-	cluster_on_start_step(r->cluster, NULL, NULL);
 	capture_stop(r->capture->capture);
 	r->capture->capture = NULL;
 	r->capture->has_ended = true;

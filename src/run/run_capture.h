@@ -20,6 +20,8 @@ struct run_capture {
 
 /* Before the cluster starts: its brokers are then captured from their start. */
 int running_open_capture(struct running_scenario *r, struct err *e);
+/* Before the first container starts, and after each group of them. */
+void running_start_capture(struct running_scenario *r);
 /* When the cluster runs and r->engine watches it. */
 void running_attach_capture(struct running_scenario *r);
 /* At each tick: lets the decoder tell the programs on this machine apart. */

@@ -296,6 +296,18 @@ static void running_check_hosts(struct running_scenario *r)
 					       ENGINE_GONE_NS);
 }
 
+static void running_show_programs_to_fence(const struct running_scenario *r)
+{
+	struct ids sessions = {0};
+
+	for (size_t i = 0; r->fence && r->load && i < r->plan->n_programs; i++)
+		ids_add(&sessions,
+			load_program_session(r->load, r->plan->programs[i].name));
+	ids_remove(&sessions, 0);
+	fence_set_programs(r->fence, &sessions);
+	ids_release(&sessions);
+}
+
 /* ---- waiting ---- */
 
 int running_tick(struct running_scenario *r, struct err *e)
@@ -304,6 +316,7 @@ int running_tick(struct running_scenario *r, struct err *e)
 
 	running_write_queued_events(r);
 	running_sample_sockets(r);
+	running_show_programs_to_fence(r);
 	if (now - r->ticked_ns >= TICK_NS) {
 		running_check_hosts(r);
 		running_update_status(r, now);
@@ -320,7 +333,7 @@ int running_tick(struct running_scenario *r, struct err *e)
 		r->is_cut_short = true;
 		return err_set(e, CODE_INTERRUPTED, "interrupted by Ctrl-C");
 	}
-	if (record_failed(r->record, e))
+	if (record_failed(r->record, e) || fence_check(r->fence, e) < 0)
 		return -1;
 	if (r->engine && engine_watch_removed_ns(r->engine) > REMOVED_NS)
 		return err_set(

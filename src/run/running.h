@@ -16,6 +16,7 @@
 #include "base/lists.h"
 #include "base/rng.h"
 #include "cluster/cluster.h"
+#include "cluster/fence.h"
 #include "fault/action.h"
 #include "load/load.h"
 #include "model/run/header.h"
@@ -75,8 +76,9 @@ struct running_scenario {
 	struct engine_watch *engine;
 	struct instrument *instrument;
 	struct snapshots *snapshots;
-	struct run_capture *capture;       /* run_capture.h; NULL: none */
-	struct run_health *health;         /* run_health.h; NULL: none */
+	struct fence *fence;         /* NULL: the run has no application in containers */
+	struct run_capture *capture; /* run_capture.h; NULL: none */
+	struct run_health *health;   /* run_health.h; NULL: none */
 	struct user_data_watch *user_data; /* run_user_data.h; NULL: none */
 	struct connect_watch *connect;     /* NULL: the project has no worker */
 	struct load *load;
@@ -263,9 +265,18 @@ bool running_connectors_have_started(struct running_scenario *r, struct strbuf *
 /* Fails if one has failed. */
 int running_check_connectors(struct running_scenario *r, struct err *e);
 
+/* ---- run_fence.c ---- */
+
+/* To be called before the load starts, and after the set-up. It acts at one of the two. */
+int running_close_fence(struct running_scenario *r, bool is_set_up, struct err *e);
+/* A blocked connection is the better explanation of the error that has ended the run. */
+void running_blame_fence(struct running_scenario *r, struct err *e);
+
 /* ---- user_setup.c: the commands under `setup`, after load_start() ---- */
 
 int running_user_setup(struct running_scenario *r, struct err *e);
+/* Is the port of the first URL still closed? */
+bool running_awaits_port(const struct running_scenario *r);
 /* KCHAOS_URL and KCHAOS_ADDRESS_..., for a command on this machine. */
 void running_add_addresses(const struct running_scenario *r, struct pair_list *variables);
 

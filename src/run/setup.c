@@ -8,6 +8,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/strbuf.h"
+#include "cluster/sidecar.h"
 #include "compose/redact.h"
 #include "fault/heal.h"
 #include "model/plan/path.h"
@@ -141,10 +142,24 @@ static int setup_await_ready(struct running_scenario *r, struct err *e)
 		r, cluster_ready(r->cluster, READY_NS, ready_progress, &w, e), e);
 }
 
+/* Both may have to build the helper image. */
+static void setup_on_start_step(void *arg)
+{
+	struct running_scenario *r = arg;
+
+	cluster_set_progress(r->cluster, cluster_progress, r);
+	fence_open(r->fence);
+	cluster_set_progress(r->cluster, NULL, NULL);
+	running_start_capture(r);
+}
+
 static int start_cluster(struct running_scenario *r, struct err *e)
 {
-	int rc = cluster_up(r->cluster, cluster_progress, r, e);
+	int rc;
 
+	cluster_on_start_step(r->cluster, setup_on_start_step, r);
+	rc = cluster_up(r->cluster, cluster_progress, r, e);
+	cluster_on_start_step(r->cluster, NULL, NULL);
 	r->was_started = rc == 0; /* else cluster_up() has removed everything */
 	if (r->was_started && r->opts->keep) {
 		watchdog_keep(r->opts->watchdog);
@@ -226,7 +241,8 @@ static int setup_warm_up(struct running_scenario *r, struct err *e)
 
 		if (!has_failed)
 			running_restart_services(r, rc == 0);
-		if (service_watch_check(&r->services, has_failed, e) < 0 ||
+		if ((r->fence && running_tick(r, e) < 0) ||
+		    service_watch_check(&r->services, has_failed, e) < 0 ||
 		    service_watch_check_nodes(&r->services, e) < 0)
 			return -1;
 		if (has_failed) {
@@ -274,7 +290,7 @@ static int setup_load(struct running_scenario *r, struct err *e)
 	/* the plan is complete now */
 	if (running_write_header(r, e) < 0 || running_start_watch(r, e) < 0)
 		return -1;
-	if (running_await_connect(r, e) < 0)
+	if (running_await_connect(r, e) < 0 || running_close_fence(r, false, e) < 0)
 		return setup_failed(r, e);
 	r->load = load_start(r->plan, r->topology, &r->clock, r->record, r->header.run_id,
 			     e);
@@ -293,6 +309,7 @@ static int setup_load(struct running_scenario *r, struct err *e)
 static int setup_cluster_and_load(struct running_scenario *r, struct err *e)
 {
 	secret_expect_more(r->plan->n_setup > 0);
+	r->fence = fence_new(r->cluster, r->plan);
 	running_allow_restarts(r);
 	if (service_watch_require(&r->services, e) < 0 || setup_cluster(r, e) < 0)
 		return -1;

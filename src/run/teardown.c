@@ -289,6 +289,8 @@ static void teardown_stop_load(struct running_scenario *r)
 	load_stop(r->load);
 	r->load = NULL;
 	running_free_capture(r);
+	fence_free(r->fence);
+	r->fence = NULL;
 	engine_watch_stop(r->engine);
 	r->engine = NULL;
 	observer_stop(r->observer);
@@ -412,6 +414,8 @@ static void teardown_note_failure(struct running_scenario *r, const struct err *
 {
 	if (r->events && (e->code == CODE_CLUSTER_REMOVED || e->code == CODE_NOT_WARM))
 		running_note(r, FACT(RUN_FAILED, e->msg));
+	if (r->events && e->code == CODE_OUTSIDE_BLOCKED)
+		running_note(r, FACT(OUTSIDE_BLOCKED, e->msg));
 }
 
 static void teardown_choose_ending(struct running_scenario *r)
@@ -443,8 +447,10 @@ int running_teardown(struct running_scenario *r, bool failed, bool *out_recorded
 		rc = -1;
 	if (failed && (r->opts->keep || r->was_adopted))
 		teardown_await_hosts(r);
-	if (rc < 0)
+	if (rc < 0) {
+		running_blame_fence(r, e);
 		teardown_note_failure(r, e);
+	}
 	*out_recorded = r->load != NULL;
 	if (r->events)
 		(void)running_tick(r, &more); /* writes the last queued events */

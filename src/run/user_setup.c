@@ -35,7 +35,7 @@ static const char *step_first_url(const struct plan *p)
 
 /* ---- before a command ---- */
 
-static bool step_awaits_port(const struct running_scenario *r)
+bool running_awaits_port(const struct running_scenario *r)
 {
 	const char *url = step_first_url(r->plan);
 	struct http_target to;
@@ -71,7 +71,7 @@ static int step_await_application(const struct step_task *t, struct err *e)
 
 	for (bool is_first = true; clock_now(&r->clock) < until_ns; is_first = false) {
 		running_restart_services(r, false);
-		if (!step_awaits_port(r) && !step_awaits_service(t))
+		if (!running_awaits_port(r) && !step_awaits_service(t))
 			return 0;
 		if (is_first)
 			running_stage(
@@ -199,8 +199,10 @@ int running_user_setup(struct running_scenario *r, struct err *e)
 	if (rc == 0) {
 		running_quote_cold_starts(r);
 		running_restart_services(r, false);
-		load_end_setup(r->load, &values);
+		rc = running_close_fence(r, true, e);
 	}
+	if (rc == 0)
+		load_end_setup(r->load, &values);
 	pair_list_release(&values);
 	return rc;
 }

@@ -78,6 +78,21 @@ static void read_merged_files(struct build *b, const struct ynode *list)
 	}
 }
 
+/* `what`: "the name of a service". */
+static void read_texts(struct build *b, const struct ynode *map, const char *key,
+		       const char *what, struct text_list *out)
+{
+	const struct ynode *list = ynode_get(map, key);
+
+	yaml_foreach (e, ynode_is_list(list) ? list : NULL)
+		if (ynode_is_scalar(e->value) && !ynode_is_null(e->value))
+			text_list_add(out, e->value->text);
+		else
+			diags_report(b->diags, CODE_WRONG_SHAPE, e->value,
+				     "an item of '%s' must be %s, not %s", key, what,
+				     ynode_kind_name(e->value));
+}
+
 static void read_client_beside(const struct build *b, const char *file,
 			       const struct ynode *cluster)
 {
@@ -113,6 +128,11 @@ static void read_cluster(struct build *b, const struct ynode *map)
 	read_needs(b, ynode_get(map, "needs"));
 	read_client_beside(b, b->src->cluster ? b->src->cluster : b->src->path, map);
 	b->plan->all_services = strcmp(params_text(&p, "services", ""), "all") == 0;
+	read_texts(b, map, "in_place", "a path or a volume", &b->plan->in_place);
+	read_texts(b, map, "allow_outside", "HOST or HOST:PORT",
+		   &b->plan->allowed_outside);
+	read_texts(b, map, "block_outside", "HOST or HOST:PORT",
+		   &b->plan->blocked_outside);
 	if (!b->src->compose)
 		read_merged_files(b, ynode_get(map, "merge"));
 	if (b->src->compose) {
@@ -150,18 +170,15 @@ static void read_descriptions(struct build *b, const struct ynode *root)
 		p->question = xstrdup("");
 }
 
-static void read_ignored(struct build *b, const struct ynode *list)
+static void read_ignored(struct build *b, const struct ynode *root)
 {
 	struct strbuf names = STRBUF_INIT;
+	struct text_list all = {0};
 
-	yaml_foreach (e, ynode_is_list(list) ? list : NULL)
-		if (ynode_is_scalar(e->value) && !ynode_is_null(e->value))
-			strbuf_addf(&names, "%s%s", names.len ? " " : "", e->value->text);
-		else
-			diags_report(
-				b->diags, CODE_WRONG_SHAPE, e->value,
-				"an item of 'ignore' must be the name of a service, not %s",
-				ynode_kind_name(e->value));
+	read_texts(b, root, "ignore", "the name of a service", &all);
+	for (size_t i = 0; i < all.len; i++)
+		strbuf_addf(&names, "%s%s", i ? " " : "", all.items[i]);
+	text_list_release(&all);
 	if (names.len)
 		b->plan->ignored = strbuf_detach(&names);
 	strbuf_release(&names);
@@ -196,7 +213,7 @@ static void read_top(struct build *b, struct scenario *s, const struct ynode *ro
 	plan->capture = params_num(&p, "capture", 0) != 0;
 	plan->allows_redelivery = strcmp(params_text(&p, "delivery", ""),
 					 "at-least-once") == 0;
-	read_ignored(b, ynode_get(root, "ignore"));
+	read_ignored(b, root);
 	read_role_setting(b, root, params_text(&p, "which_role", NULL));
 	plan->prefix = xstrdup_or_null(params_text(&p, "prefix", NULL));
 	if (params_get(&p, "name"))

@@ -57,6 +57,7 @@ static void read_program_servers(struct workload_plan *w)
 
 	script_source_read(&source, w->target, w->dir);
 	text_list_copy(&w->named_servers, &source.servers);
+	w->script_text = xstrdup(source.text);
 	script_source_release(&source);
 }
 

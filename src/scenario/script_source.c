@@ -166,7 +166,7 @@ void script_source_read(struct script_source *out, const char *command, const ch
 	script_source_scan(out, command, strbuf_text(&all));
 	if (out->role == PROGRAM_ROLE_UNKNOWN)
 		out->role = script_role(command, "produce", "consume");
-	strbuf_release(&all);
+	out->text = strbuf_detach(&all);
 	free(here);
 	free(words);
 }
@@ -174,6 +174,7 @@ void script_source_read(struct script_source *out, const char *command, const ch
 void script_source_release(struct script_source *s)
 {
 	free(s->file);
+	free(s->text);
 	text_list_release(&s->topics);
 	text_list_release(&s->servers);
 	ids_release(&s->other_ports);

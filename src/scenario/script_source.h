@@ -13,6 +13,8 @@
 struct script_source {
 	/* the name of the first script, without its folder; NULL: the command names none */
 	char *file;
+	/* the command, and all its scripts */
+	char *text;
 	enum program_role role;
 	struct text_list topics;
 	bool creates_topics;

@@ -91,7 +91,13 @@
 	X(SKIP, "skip", 0, "FAULTS",                                                                                \
 	  "leave out, with commas: refused-writes, database, restart, deployment, second-instance, replay, poison") \
 	X(DATA, "data", 0, "MODE", "your folders and volumes: copy, empty or in-place")                             \
-	X(YES, "yes", 'y', NULL, "do not ask before traffic may leave the project")                                 \
+	X(IN_PLACE, "in-place", 0, "PATH",                                                                          \
+	  "a mounted path or volume that is not copied")                                                            \
+	X(ALLOW_OUTSIDE, "allow-outside", 0, "HOSTS",                                                               \
+	  "outside servers that may get test traffic, with commas")                                                 \
+	X(BLOCK_OUTSIDE, "block-outside", 0, "HOSTS",                                                               \
+	  "outside servers that the application works without")                                                     \
+	X(YES, "yes", 'y', NULL, "allow the outside servers that kchaos cannot block")                              \
 	X(ADOPT, "adopt", 0, "PROJECT",                                                                             \
 	  "attach to the existing cluster of this Compose project")                                                 \
 	X(CLUSTER, "cluster", 0, "FILE",                                                                            \
@@ -188,6 +194,7 @@ struct cli {
 		sets, varied;
 	/* `value` of a list that was given in several parts */
 	char *joined[OPTION_COUNT];
+	struct text_list in_place;     /* the values of --in-place */
 	struct text_list more_compose; /* the values of --compose after the first */
 	/* see cli_takes_keys(): names without "--", and their values; "true" if none is given */
 	struct text_list keys, key_values;

@@ -20,10 +20,13 @@ static const bool options_of_all[OPTION_COUNT] = {[OPTION_HELP] = true,
 
 /* Their values are lists with commas. */
 static const bool options_with_lists[OPTION_COUNT] = {
-	[OPTION_STOP] = true,         [OPTION_THEN] = true,    [OPTION_IGNORE] = true,
-	[OPTION_FAULTS] = true,       [OPTION_PROFILE] = true, [OPTION_KAFKA] = true,
-	[OPTION_DATABASE] = true,     [OPTION_SKIP] = true,    [OPTION_VOTERS] = true,
-	[OPTION_CREATE_TOPIC] = true, [OPTION_LEAVING] = true};
+	[OPTION_STOP] = true,         [OPTION_THEN] = true,
+	[OPTION_IGNORE] = true,       [OPTION_FAULTS] = true,
+	[OPTION_PROFILE] = true,      [OPTION_KAFKA] = true,
+	[OPTION_DATABASE] = true,     [OPTION_SKIP] = true,
+	[OPTION_VOTERS] = true,       [OPTION_CREATE_TOPIC] = true,
+	[OPTION_LEAVING] = true,      [OPTION_ALLOW_OUTSIDE] = true,
+	[OPTION_BLOCK_OUTSIDE] = true};
 
 char *cli_option_usage(size_t option)
 {
@@ -57,6 +60,7 @@ static struct text_list *cli_values_of(struct cli *cli, size_t option)
 	case OPTION_HEADER: return &cli->headers;
 	case OPTION_SETUP: return &cli->setup;
 	case OPTION_PROGRAM: return &cli->programs;
+	case OPTION_IN_PLACE: return &cli->in_place;
 	case OPTION_SET: return &cli->sets;
 	case OPTION_VARY: return &cli->varied;
 	default: return NULL;
@@ -125,6 +129,7 @@ void cli_release(struct cli *cli)
 	for (size_t o = 0; o < OPTION_COUNT; o++)
 		free(cli->joined[o]);
 	text_list_release(&cli->more_compose);
+	text_list_release(&cli->in_place);
 	text_list_release(&cli->arrives);
 	text_list_release(&cli->dead_letters);
 	text_list_release(&cli->invariants);

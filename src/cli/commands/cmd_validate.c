@@ -72,7 +72,7 @@ static void cmd_validate_print_ok(const char *name, const struct opened *o,
 	if (plan_outgrows_cluster(&o->plan, &c->topology))
 		reservation_begin(&but, "a run fails, as the cluster is too small");
 	if (traffic_leaves)
-		reservation_begin(&but, "traffic may leave the project");
+		reservation_begin(&but, "its settings name servers outside the project");
 	utf8_add_escaped(&line, strbuf_text(&but), SIZE_MAX);
 	(void)printf("%s: ok%s\n", name, strbuf_text(&line));
 	strbuf_release(&line);

@@ -24,9 +24,11 @@ struct scenario_source external_source(const struct cli *cli, struct scenario_so
 int external_apply_options(const struct cli *cli, struct plan *plan, struct err *e)
 {
 	static const enum option of_containers[] = {
-		OPTION_KEEP,  OPTION_PROJECT, OPTION_PROFILE,     OPTION_IMAGE,
-		OPTION_HOSTS, OPTION_CAPTURE, OPTION_NODES,       OPTION_KAFKA,
-		OPTION_DATA,  OPTION_STEP,    OPTION_CREATE_TOPIC};
+		OPTION_KEEP,          OPTION_PROJECT,      OPTION_PROFILE,
+		OPTION_IMAGE,         OPTION_HOSTS,        OPTION_CAPTURE,
+		OPTION_NODES,         OPTION_KAFKA,        OPTION_DATA,
+		OPTION_STEP,          OPTION_CREATE_TOPIC, OPTION_IN_PLACE,
+		OPTION_ALLOW_OUTSIDE, OPTION_BLOCK_OUTSIDE};
 
 	for (size_t i = 0; i < ARRAY_LEN(of_containers); i++)
 		if (cli->count[of_containers[i]])

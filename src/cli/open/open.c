@@ -16,10 +16,12 @@
 #include "cli/open/running_cluster.h"
 #include "compose/variable_names.h"
 #include "load/load.h"
+#include "model/plan/expectation.h"
 #include "model/plan/survival.h"
 #include "nodes/load.h"
 #include "nodes/translate.h"
 #include "scenario/scenario.h"
+#include "scenario/script_source.h"
 
 #include <inttypes.h>
 
@@ -403,6 +405,42 @@ static enum cpu_priority_level cli_cpu_priority(const struct cli *cli,
 	return cli->count[OPTION_NO_CPU_PRIORITY] ? CPU_PRIORITY_OFF : usual;
 }
 
+static void judges_add(struct strbuf *out, const char *command, const char *service)
+{
+	struct script_source source;
+
+	if (service || !command)
+		return;
+	script_source_read(&source, command, ".");
+	strbuf_addstr(out, source.text);
+	script_source_release(&source);
+}
+
+static void judges_add_stages(struct strbuf *out, const struct stage_plan *all,
+			      size_t len)
+{
+	for (size_t i = 0; i < len; i++)
+		if (all[i].kind == STAGE_COMMAND)
+			judges_add(out, all[i].target, all[i].service);
+}
+
+/* For cluster_opts. Caller frees. */
+static char *plan_judges(const struct plan *p)
+{
+	struct strbuf out = STRBUF_INIT;
+
+	for (const struct workload_plan *w = p->workloads;
+	     w < p->workloads + p->n_workloads; w++) {
+		judges_add_stages(&out, w->arrives, w->n_arrives);
+		judges_add_stages(&out, w->dead_letters, w->n_dead_letters);
+	}
+	for (const struct expect_plan *x = p->expects; x < p->expects + p->n_expects; x++)
+		if (expect_is(x, EXPECT_RUNS_COMMAND))
+			judges_add(&out, params_text(&x->params, "run", NULL),
+				   params_text(&x->params, "in", NULL));
+	return strbuf_detach(&out);
+}
+
 int open_scenario(struct opened *o, const struct cli *cli, struct err *e)
 {
 	struct cluster_opts opts = {.data = DATA_COPY};
@@ -412,6 +450,8 @@ int open_scenario(struct opened *o, const struct cli *cli, struct err *e)
 		return -1;
 	if (o->cluster)
 		return 0;
+	opts.in_place = o->plan.in_place;
+	opts.judges = o->judges = plan_judges(&o->plan);
 	opts.cpu_priority = cli_cpu_priority(cli, cpu_priority_for_plan(&o->plan));
 	o->cluster = cluster_open(o->compose, &opts, e);
 	return o->cluster ? 0 : -1;
@@ -446,6 +486,8 @@ int open_compose(struct opened *o, const struct cli *cli, struct err *e)
 	/* Modest, because the programs that will use this cluster are unknown. */
 	struct cluster_opts opts = {
 		.reuse = !cli->count[OPTION_RM],
+		.data = cli->count[OPTION_RM] ? DATA_COPY : DATA_AS_COMPOSE,
+		.in_place = cli->in_place,
 		.cpu_priority = cli_cpu_priority(cli, CPU_PRIORITY_MODEST)};
 	struct diags d = {0};
 	char *path = compose_find_first(cli->n_args ? cli->args[0] : ".", e);
@@ -488,5 +530,6 @@ void opened_release(struct opened *o)
 	cluster_free(o->cluster);
 	compose_free(o->compose);
 	plan_release(&o->plan);
+	free(o->judges);
 	*o = (struct opened){0};
 }

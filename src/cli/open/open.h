@@ -20,6 +20,7 @@ struct opened {
 	struct plan plan;        /* of a scenario */
 	struct compose *compose; /* NULL: the cluster runs already */
 	struct cluster *cluster; /* opened, not started */
+	char *judges;            /* of its cluster_opts */
 };
 
 /* As compose_find(); of a folder, the first file of COMPOSE_FILE if that is set. Caller frees. */

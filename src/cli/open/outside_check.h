@@ -8,17 +8,17 @@
 
 #include "cli/open/open.h"
 
-/* Prints nothing. */
+/* A warning for each address. Prints nothing. */
 void outside_diagnose(const struct compose *c, const struct plan *plan,
 		      struct diags *out);
 
-/* Prints the warnings; false: there are none. */
+/* Prints those warnings; false: there are none. */
 bool outside_warn(const struct opened *o);
 
 /* The same for a project that may be up already. */
 void outside_warn_before_up(const struct cli *cli, const struct opened *o);
 
-/* Warns of outside servers. At a terminal, a command that has --yes also asks, and fails unless the user agrees. */
+/* Fails if a client that kchaos cannot block names an outside server, unless the command has --yes. */
 int outside_confirm(const struct cli *cli, const struct opened *o, struct err *e);
 
 #endif

@@ -86,9 +86,10 @@ int cli_apply_client_config(const struct cli *cli, struct plan *plan, struct err
 void cli_save_options(const struct cli *cli, struct plan *plan)
 {
 	static const enum option noted[] = {
-		OPTION_COMPOSE,      OPTION_PROFILE,       OPTION_NODES, OPTION_KAFKA,
-		OPTION_IMAGE,        OPTION_CLIENT_CONFIG, OPTION_DATA,  OPTION_RECORDS,
-		OPTION_CREATE_TOPIC, OPTION_CLUSTER};
+		OPTION_COMPOSE, OPTION_PROFILE,       OPTION_NODES,
+		OPTION_KAFKA,   OPTION_IMAGE,         OPTION_CLIENT_CONFIG,
+		OPTION_DATA,    OPTION_RECORDS,       OPTION_CREATE_TOPIC,
+		OPTION_CLUSTER, OPTION_ALLOW_OUTSIDE, OPTION_BLOCK_OUTSIDE};
 	struct strbuf text = STRBUF_INIT;
 
 	for (size_t i = 0; i < ARRAY_LEN(noted); i++) {
@@ -111,6 +112,10 @@ void cli_save_options(const struct cli *cli, struct plan *plan)
 	for (size_t i = 0; i < cli->more_compose.len; i++) {
 		strbuf_addstr(&text, " --compose ");
 		shell_append_quoted(&text, cli->more_compose.items[i]);
+	}
+	for (size_t i = 0; i < cli->in_place.len; i++) {
+		strbuf_addstr(&text, " --in-place ");
+		shell_append_quoted(&text, cli->in_place.items[i]);
 	}
 	if (text.len)
 		plan->options = strbuf_detach(&text);
@@ -157,8 +162,15 @@ void plan_apply_overrides(struct plan *plan)
 	}
 }
 
+void cli_apply_outside(const struct cli *cli, struct plan *plan)
+{
+	cli_split_list(cli, OPTION_ALLOW_OUTSIDE, &plan->allowed_outside);
+	cli_split_list(cli, OPTION_BLOCK_OUTSIDE, &plan->blocked_outside);
+}
+
 void cli_apply_compose_options(const struct cli *cli, struct plan *plan)
 {
+	text_list_copy(&plan->in_place, &cli->in_place);
 	text_list_copy(&plan->more_compose, &cli->more_compose);
 	if (cli->value[OPTION_PROFILE])
 		params_set(&plan->variables, "COMPOSE_PROFILES",
@@ -170,6 +182,7 @@ int cli_apply_options(const struct cli *cli, struct plan *plan, struct err *e)
 	cli_save_options(cli, plan);
 	plan->capture = plan->capture || cli->count[OPTION_CAPTURE];
 	cli_apply_compose_options(cli, plan);
+	cli_apply_outside(cli, plan);
 	plan_replace_text(&plan->image, cli->value[OPTION_IMAGE]);
 	if (replace_plan_of_option(cli, &plan->replace, e) < 0)
 		return -1;

@@ -10,7 +10,9 @@
 int cli_apply_options(const struct cli *cli, struct plan *plan, struct err *e);
 
 int cli_apply_client_config(const struct cli *cli, struct plan *plan, struct err *e);
-/* Further files of --compose, and --profile. */
+/* --allow-outside and --block-outside. */
+void cli_apply_outside(const struct cli *cli, struct plan *plan);
+/* Further files of --compose, --profile and --in-place. */
 void cli_apply_compose_options(const struct cli *cli, struct plan *plan);
 /* Sets plan->options, for the command that repeats the run. */
 void cli_save_options(const struct cli *cli, struct plan *plan);

@@ -107,6 +107,7 @@ int open_adopted(struct opened *o, const struct cli *cli, struct err *e)
 	if (rc == 0)
 		rc = scenario_check_adopted(&s, path, cluster_topology(o->cluster), e);
 	cli_save_sets(cli, &s.plan);
+	cli_apply_outside(cli, &s.plan);
 	if (rc == 0)
 		scenario_take_plan(&s, &o->plan);
 	scenario_release(&s);

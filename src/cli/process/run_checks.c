@@ -27,10 +27,10 @@ static int run_check_adopt(const struct cli *cli, struct err *e)
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
 			"'--adopt' and '--cluster' each name the cluster: give only one");
-	if (cli->count[OPTION_DATA])
+	if (cli->count[OPTION_DATA] || cli->count[OPTION_IN_PLACE])
 		return err_set(
 			e, CODE_OPTIONS_TOGETHER,
-			"'--adopt' cannot be combined with '--data': an adopted cluster runs on its own data");
+			"'--adopt' cannot be combined with '--data' or '--in-place': an adopted cluster runs on its own data");
 	return 0;
 }
 

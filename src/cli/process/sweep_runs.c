@@ -161,7 +161,7 @@ static int sweep_fork_run(const struct cli *cli, const char *scenario, const cha
 	static const enum option passed_on[] = {OPTION_PROJECT, OPTION_NODES,
 						OPTION_KAFKA, OPTION_NO_CPU_PRIORITY,
 						OPTION_DATA};
-	struct cli run = {.args = &scenario, .n_args = 1};
+	struct cli run = {.args = &scenario, .n_args = 1, .in_place = cli->in_place};
 
 	for (size_t i = 0; i < ARRAY_LEN(passed_on); i++) {
 		run.count[passed_on[i]] = cli->count[passed_on[i]];

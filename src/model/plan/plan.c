@@ -36,6 +36,7 @@ static void workload_release(struct workload_plan *w)
 	free(w->dir);
 	text_list_release(&w->own_topics);
 	text_list_release(&w->named_servers);
+	free(w->script_text);
 	free(w->source);
 	free(w->target);
 	free(w->method);
@@ -153,6 +154,9 @@ void plan_release(struct plan *p)
 	free(p->file_text);
 	free(p->compose);
 	text_list_release(&p->more_compose);
+	text_list_release(&p->in_place);
+	text_list_release(&p->allowed_outside);
+	text_list_release(&p->blocked_outside);
 	free(p->image);
 	free(p->options);
 	text_list_release(&p->sets);

@@ -209,6 +209,8 @@ struct workload_plan {
 	struct text_list own_topics;
 	/* the bootstrap servers that its text names, as "host:port"; not recorded */
 	struct text_list named_servers;
+	/* its command, and the scripts that this names; not recorded; may be NULL */
+	char *script_text;
 
 	/* requests (`ask`); `partition` -1: to all partitions in turn */
 	enum operation ask;
@@ -380,6 +382,8 @@ struct plan {
 	 * scenario */
 	char *compose;
 	struct text_list more_compose; /* files that are merged over it, in this order */
+	/* The keys `in_place`, `allow_outside` and `block_outside`, with the options of these names. Not recorded. */
+	struct text_list in_place, allowed_outside, blocked_outside;
 	bool all_services; /* images are pulled also for services that nothing needs */
 	char *image;       /* image of the Kafka nodes; NULL: that of the Compose file */
 	/* options of the command line that replace values of the scenario: " --compose x --image

@@ -16,6 +16,7 @@
 #define FACTS(X) \
 	/* notes */ \
 	X(RUN_FAILED, "run_failed", "{error}", NULL) \
+	X(OUTSIDE_BLOCKED, "outside_blocked", "{error}", NULL) \
 	X(TOO_MANY_WATCHED, "too_many_watched", "too many groups or partitions to watch", \
 	  "слишком много групп или партиций для наблюдения") \
 	X(NO_SECOND_INSTANCE, "no_second_instance", "no second instance of {service}: {why}", \

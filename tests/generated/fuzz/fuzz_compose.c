@@ -72,7 +72,7 @@ static void replace_its_kafka(const char *text, size_t size)
 static void check_store_address(void *arg, const struct store_address *a)
 {
 	(void)arg;
-	MUST(a->kind && a->host[0] && !strchr(a->host, '@') && a->port <= UINT16_MAX);
+	MUST(a->host[0] && !strchr(a->host, '@') && a->port <= UINT16_MAX);
 }
 
 /* The length says whether the project's name and an image are given, so that real files are seeds as they are. */

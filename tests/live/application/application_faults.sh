@@ -70,7 +70,7 @@ YAML
 assigned() { echo "cd $seen; until ls" {app.{classic,static,newer},host.classic}."$1" ">/dev/null 2>&1; do sleep 0.1; done"; }
 cat >"$work/faults.yaml" <<YAML
 name: faults
-cluster: {compose: compose.yaml}
+cluster: {compose: compose.yaml, in_place: [seen]}
 capture: true
 topics: {a: &topic {partitions: 3, replication: 3}, b: *topic, c: *topic, d: *topic, e: *topic}
 workloads:

@@ -29,7 +29,7 @@ cat "$top/compose/combined-3.yaml" - >"$work/compose.yaml" <<YAML
 YAML
 cat >"$work/clients.yaml" <<YAML
 name: clients
-cluster: {compose: compose.yaml}
+cluster: {compose: compose.yaml, in_place: [journal]}
 capture: true
 topics:
   shared: {partitions: 3, replication: 3}

@@ -11,7 +11,7 @@ live "$top/compose/image/helper.sh" || exit 3
 check_planted() {
 	local folder=$work/$1-project status
 	"$planted/prepare.sh" "$1" "$folder" || exit 3
-	(cd "$folder" && run_live "$1" kchaos-check.yaml)
+	(cd "$folder" && run_live "$1" kchaos-check.yaml --in-place journal)
 	status=$?
 	witness "$1" "$folder/journal"
 	return "$status"

@@ -10,7 +10,7 @@ tools=$("$top/compose/image/helper.sh" --print) || exit 1
 unset KCHAOS_HELPER_IMAGE
 export KCHAOS_HELPER_BASE=kchaos/$project:base
 plain=kchaos/$project:plain
-built=kchaos/helper:2-kchaos-$project-base
+built=kchaos/helper:3-kchaos-$project-base
 trap 'docker rmi "$built" "$KCHAOS_HELPER_BASE" "$plain" >/dev/null 2>&1; end' EXIT
 
 # Without the label of a helper image, which would make other runs take it.

@@ -65,7 +65,7 @@ takes_writes_again() {
 # start NAME ARGS... : kchaos in the background, as `begin` does
 start() {
 	name=$1
-	env --default-signal=INT "$KCHAOS" "${@:2}" --project "$project" -o "$work/$name" >"$work/$name.out" 2>"$work/$name.err" </dev/null &
+	env --default-signal=INT "$KCHAOS" "${@:2}" --in-place results --project "$project" -o "$work/$name" >"$work/$name.out" 2>"$work/$name.err" </dev/null &
 	pid=$!
 }
 
@@ -104,7 +104,7 @@ part_check() {
 	fi
 	check "$name: every byte is as before" is_untouched
 	check "$name: one line says what was done" says "$name" \
-		'your data: the run works on copies of ./data/kafka-folder \(kafka1\).*; services can write to ./results \(migrate\), ./data \(migrate\) '
+		'your data: the run works on copies of ./data/kafka-folder \(kafka1\).*, ./data \(migrate\).*; used in place: ./results \(migrate\) '
 	check "$name: the copies have the content, and results arrive" test "$(xargs <results/found)" = "db1 db2 db3 db5"
 }
 

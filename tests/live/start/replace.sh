@@ -13,14 +13,15 @@ cp -r "$applications/shapes" "$shapes"
 
 # scenario_of SHAPE. A command that finds no new round in its time ends the run without a pass.
 scenario_of() {
-	local first=kafka1 app='{service: app}' kafka=
+	local first=kafka1 app='{service: app}' kafka='' journal=', in_place: [journal]'
+	[ "$1" != apache ] || journal=
 	[ "$1" != two ] || kafka=', kafka: east'
 	local next_round="command: {run: python3 $shapes/next_round.py $shapes/journal, timeout: 50s}"
 	[ "$1" != three ] || first='kafka-node1'
 	[ "$1" != apache ] || app="{program: env BROKER=localhost:9092 JOURNAL=journal PYTHONPATH=$LIBRARIES/python python3 app.py}"
 	cat <<YAML
 name: $1
-cluster: {compose: $1.yaml$kafka}
+cluster: {compose: $1.yaml$kafka$journal}
 workloads:
   app: $app
 phases:

@@ -62,7 +62,7 @@ TEST(the_base_is_pulled_and_the_image_is_built_with_the_proxy_of_docker)
 	ck_assert(canned_was_asked(
 		"POST /v1.41/images/create?fromImage=debian&tag=12-slim"));
 	ck_assert(canned_was_asked(
-		"POST /v1.41/build?t=kchaos/helper:2&forcerm=1&buildargs=%7B%22http_proxy%22:%22p%22%7D"));
+		"POST /v1.41/build?t=kchaos/helper:3&forcerm=1&buildargs=%7B%22http_proxy%22:%22p%22%7D"));
 }
 
 TEST(an_earlier_labelled_image_does_not_serve_the_capture)
@@ -74,14 +74,14 @@ TEST(an_earlier_labelled_image_does_not_serve_the_capture)
 		continue;
 	ck_assert_str_eq(image, "sha256:built");
 	free(image);
-	canned_on("GET", "/images/kchaos/helper:2/json", 404, ABSENT);
+	canned_on("GET", "/images/kchaos/helper:3/json", 404, ABSENT);
 	canned_on("POST", "/images/create", 200, "{}");
 	canned_on("POST", "/build", 500, "{\"message\":\"no space\"}");
 	image = helper_image_provide_current(docker_cluster_of(canned.cluster), en,
 					     &canned.err);
 	engine_close(en);
 	ck_assert_ptr_null(image);
-	ck_assert(canned_was_asked("POST /v1.41/build?t=kchaos/helper:2"));
+	ck_assert(canned_was_asked("POST /v1.41/build?t=kchaos/helper:3"));
 }
 
 TEST(without_a_registry_the_script_is_named)

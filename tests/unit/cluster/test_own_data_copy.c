@@ -45,6 +45,12 @@ static int fill(enum data_mode mode)
 	data_kit_on("POST", WAIT, 200, "{'StatusCode':0}");
 	data_kit_on("GET", STATE, 200, RUNS);
 	ck_assert_msg(data_kit_plan(mode) == 0, "%s", data_kit.err.msg);
+	for (size_t i = 1; i <= data_kit.data.len; i++) {
+		char *path = xasprintf("/volumes/proj_data-up-%zu", i);
+
+		data_kit_on("GET", path, 200, "{'Name':'v','Mountpoint':'/volume'}");
+		free(path);
+	}
 	rc = own_data_fill(&data_kit.startup, &data_kit.data, &data_kit.err);
 	for (size_t i = 0; i < fake_engine_count(data_kit.fake); i++) {
 		const char *request = fake_engine_request(data_kit.fake, i);
@@ -124,6 +130,20 @@ TEST(the_copy_belongs_to_the_user_of_the_service_or_else_of_its_image)
 	ck_assert_int_eq(fill(DATA_COPY), 0);
 	assert_member(0, "Env", "[MAX_KIB=4194304,OWNER=70,DATA=\\n]");
 	assert_member(1, "Env", "[MAX_KIB=4194304,OWNER=me,DATA=\\n]");
+}
+
+LOOP_TEST(a_file_or_a_part_of_a_copy_is_bound_by_its_path, 2)
+{
+	const struct mount_map *m;
+
+	if (_i)
+		reply_once(WAIT, 200, "{\"StatusCode\":72}");
+	data_kit_load(_i ? DATA_DB("./shop.db:/a") : DATA_DB("./src/b:/a:ro, ./src:/b"));
+	ck_assert_msg(fill(DATA_COPY) == 0, "%s", data_kit.err.msg);
+	m = data_kit_service("db")->spec.mounts;
+	ck_assert_int_eq(m->kind, MOUNT_BIND);
+	ck_assert_str_eq(m->source, _i ? "/volume/file" : "/volume/b");
+	ck_assert_int_eq(m->is_read_only, !_i);
 }
 
 LOOP_TEST(a_folder_that_does_not_exist_is_not_created, 2)
@@ -238,17 +258,16 @@ static const struct {
 	{DATA_COPY,
 	 DATA_DB("./pg:" DATA_PG
 		 ", ./wal:/wal, ./out:/out") "  redis: {image: redis, volumes: [./used:/data]}\n",
-	 "your data: the run works on copies of ./pg (db), ./wal (db); "
-	 "the run has empty volumes instead of ./used (redis, in use by container theirs); services can write to ./out (db)",
-	 3},
-	{DATA_COPY, DATA_DB("./a.db:/a, ./b.sqlite3:/b, ./c.conf:/c, ./d:/d:ro"),
-	 "your data: services can write to ./a.db (db), ./b.sqlite3 (db)", 0},
+	 "your data: the run works on copies of ./pg (db), ./wal (db), ./out (db); "
+	 "the run has empty volumes instead of ./used (redis, in use by container theirs)",
+	 4},
+	{DATA_COPY, DATA_DB("./a.db:/a, ./c.conf:/c:ro"),
+	 "your data: the run works on copies of ./a.db (db)", 1},
 };
 
 LOOP_TEST(one_line_says_what_happens_to_each_place, ARRAY_LEN(lines))
 {
 	data_kit_file("a.db");
-	data_kit_file("b.sqlite3");
 	data_kit_file("c.conf");
 	data_kit_on("GET", "/containers/json", 200,
 		    DATA_THEIRS(DATA_BIND("@/used", "/x")));

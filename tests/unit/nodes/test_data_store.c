@@ -20,6 +20,7 @@ static const struct {
 	{"image: mysql", "/etc/mysql/conf.d", NULL},
 	{"image: bitnami/mongodb", "/bitnami", "/mongodb/data"},
 	{"image: 'redis:7'", "/data", ""},
+	{"image: acme/cache, environment: {REDIS_VERSION: 8}", "/data", ""},
 	{"image: acme/app", "/data", NULL},
 	{"image: acme/app, command: serve --dir /app", "/app", NULL},
 	{"image: acme/app", "/tmp", NULL},

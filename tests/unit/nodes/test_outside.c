@@ -1,4 +1,4 @@
-/* Addresses of a Kafka or a database that the project does not start. */
+/* Addresses of servers that the project does not start. */
 #include "nodes/outside.h"
 
 #include "base/file.h"
@@ -50,12 +50,21 @@ static const char *const service_rows[][2] = {
 	{ENV("DB_PASSWORD=hunter2:5432"), NULL},
 	{ENV("KAFKA_TOPICS=orders:3"), NULL},
 	{ENV("KAFKA_BROKERS=3"), NULL},
-	{ENV("KAFKA_SCHEMA_REGISTRY_URL=x.invalid:8081"), NULL},
-	{ENV("SMTP_HOST=x.invalid"), NULL},
-	{ENV("BROKER_URL=amqp://x.invalid:5672"), NULL},
+	{ENV("KAFKA_SCHEMA_REGISTRY_URL=x.invalid:8081"),
+	 "a server outside the project: x.invalid:8081"},
+	{"environment: {SMTP_HOST: smtp.example.test, SMTP_PORT: 587}",
+	 "smtp.example.test:587"},
+	{ENV("BROKER_URL=amqps://me:hunter2@x.example.test:5671"), "x.example.test:5671"},
+	{ENV("HOOK=https://x.example.test/services/hunter2"), "x.example.test, in HOOK"},
+	{ENV("A=http://db:8080 http://localhost:3000 http://host.docker.internal:81"),
+	 NULL},
 	{ENV("DATABASE_URL=sqlite://shop.db"), NULL},
 	{"command: ['connect(db_host=settings.host, port=5432)']", NULL},
 };
+
+static struct plan plan;
+static const char *script;
+static enum outside_reach reach;
 
 static void assert_outside(const char *command, struct outside_machine machine,
 			   const char *expected)
@@ -64,19 +73,24 @@ static void assert_outside(const char *command, struct outside_machine machine,
 	struct workload_plan w = {.name = name,
 				  .kind = WORKLOAD_PROGRAM,
 				  .client = client,
-				  .target = xstrdup_or_null(command)};
-	struct plan plan = {.programs = &w, .n_programs = command != NULL};
-	struct text_list found = {0};
+				  .target = xstrdup_or_null(command),
+				  .script_text = xstrdup_or_null(script)};
+	struct plan with = plan;
+	struct outside_list found = {0};
 	const char *text;
 
-	outside_find(compose, &plan, &machine, &found);
-	text = found.len ? found.items[found.len - 1] : "";
+	with.programs = &w;
+	with.n_programs = command != NULL;
+	outside_find(compose, &with, &machine, &found);
+	text = found.len ? found.items[found.len - 1].sentence : "";
 	ck_assert_msg(expected ? found.len == 1 && strstr(text, expected)
 			       : found.len == 0,
 		      "found: %s", text);
 	ck_assert_ptr_null(strstr(text, "hunter2"));
-	text_list_release(&found);
-	free(w.target);
+	if (found.len)
+		reach = found.items[0].reach;
+	outside_list_release(&found);
+	FREE_TEXTS(w.target, w.script_text);
 }
 
 SUITE(.setup = replace_kit_open, .teardown = replace_kit_close);
@@ -154,6 +168,54 @@ TEST(a_program_counts_with_the_variables_that_it_inherits)
 	assert_outside("DB_HOST=y.invalid ./app", machine, "y.invalid, in DB_HOST");
 }
 
+TEST(an_inherited_link_counts_only_if_the_program_reads_it)
+{
+	char variable[] = "API_URL=https://x.invalid", *environment[] = {variable, NULL};
+	struct outside_machine machine = {.environment = environment};
+
+	compose_kit_load(CONFLUENT, &kit_opts);
+	assert_outside("python3 app.py", machine, NULL);
+	script = "post(os.environ['API_URL'])";
+	assert_outside("python3 app.py", machine, "x.invalid, in API_URL");
+	ck_assert_int_eq(reach, OUTSIDE_OPEN);
+}
+
+static const struct {
+	const char *keys;
+	enum outside_reach reach;
+} network_rows[] = {
+	{"networks: [default]", OUTSIDE_FENCED},
+	{"network_mode: host", OUTSIDE_OPEN},
+	{"networks: [default, theirs]", OUTSIDE_OPEN},
+	{"networks: [lan]", OUTSIDE_OPEN},
+};
+
+LOOP_TEST(only_the_own_bridges_of_a_project_are_fenced, ARRAY_LEN(network_rows))
+{
+	char *text = xasprintf(
+		CONFLUENT "  app: {image: app, " ENV(
+			"A=https://x.invalid") ", %s}\n"
+					       "networks: {theirs: {external: true}, lan: {driver: macvlan}}\n",
+		network_rows[_i].keys);
+
+	compose_kit_load(text, &kit_opts);
+	assert_outside(NULL, (struct outside_machine){0}, "x.invalid");
+	ck_assert_int_eq(reach, network_rows[_i].reach);
+	free(text);
+}
+
+TEST(an_allowed_address_is_not_named)
+{
+	compose_kit_load(CONFLUENT, &kit_opts);
+	text_list_add(&plan.allowed_outside, "X.invalid:81");
+	text_list_add(&plan.allowed_outside, "[2001:db8::1]");
+	assert_outside("./app http://x.invalid:81 http://[2001:db8::1]:5",
+		       (struct outside_machine){0}, NULL);
+	assert_outside("./app http://x.invalid:82", (struct outside_machine){0},
+		       "x.invalid:82");
+	text_list_release(&plan.allowed_outside);
+}
+
 TEST(a_server_at_9092_matters_only_to_programs)
 {
 	struct outside_machine machine = {.has_9092_taken = true};
@@ -171,16 +233,21 @@ TEST(a_taken_default_port_matters_only_to_programs)
 	char *text = xasprintf(
 		"services:\n  kafka: {image: apache/kafka, ports: ['${BROKER_PORT:-%d}:9092']}\n",
 		port);
+	char *command = xasprintf("./app %d", port);
 
 	kit_opts.choose_ports = true;
 	compose_kit_load(text, &kit_opts);
 	assert_outside(NULL, (struct outside_machine){0}, NULL);
 	assert_outside("./app", (struct outside_machine){0},
 		       "so service 'kafka' gets port");
+	ck_assert_int_eq(reach, OUTSIDE_POSSIBLE);
+	assert_outside(command, (struct outside_machine){0},
+		       "so service 'kafka' gets port");
+	ck_assert_int_eq(reach, OUTSIDE_OPEN);
 	assert_outside("./app", (struct outside_machine){.has_project_up = true}, NULL);
 	ck_assert(port_has_listener(port));
 	port_reservations_hand_over(other, port);
 	ck_assert(!port_has_listener(port));
 	port_reservations_free(other);
-	free(text);
+	FREE_TEXTS(text, command);
 }

@@ -1,6 +1,6 @@
 # The scenario, but for the workloads, which project.py adds.
 name: cures
-cluster: {compose: compose.yaml, services: all}
+cluster: {compose: compose.yaml, services: all, in_place: [stored]}
 capture: true
 watch: all
 phases:
