@@ -32,46 +32,47 @@ char *fence_hardware_address(const char *project, size_t number)
 
 /* ---- the table ---- */
 
+/* clang-format off */
 /* Sets are named after the headers that they match. */
-#define FENCE_SETS(ip, type)                                \
-	"set leaving_" ip " { type " type " . " type        \
-	" . inet_proto . inet_service . ct_state; "         \
-	"flags dynamic, timeout; timeout 1s; size 256; }; " \
-	"set passed_" ip " { type " type " . " type         \
-	" . inet_proto . inet_service; flags timeout; }; "
+#define FENCE_SETS(ip, type) \
+	"set leaving_" ip " { type " type " . " type " . inet_proto . inet_service . ct_state; " \
+	"  flags dynamic, timeout; timeout 1s; size 256; }; " \
+	"set passed_" ip " { type " type " . " type " . inet_proto . inet_service; flags timeout; }; "
 #define FENCE_KEY(ip) ip " saddr . " ip " daddr . meta l4proto . th dport"
 
 /*
  * $own are the bridges, and $mac is the beginning of the hardware addresses. Responses, the search for neighbours and
  * DNS pass. The end of a connection is not noted, nor a packet of one that the kernel has forgotten.
  */
-static const char fence_table[] = "table inet $table { flags owner; counter received {}; " FENCE_SETS(
-	"ip", "ipv4_addr")
-	FENCE_SETS(
-		"ip6",
-		"ipv6_addr") "chain gate {}; chain decided {}; "
-			     "chain leaving { "
-			     "ct direction reply accept; ct state invalid accept; "
-			     "ether daddr & " FENCE_MAC_MASK " == $mac accept; "
-			     "meta l4proto ipv6-icmp accept; meta pkttype { broadcast, multicast } accept; "
-			     "meta l4proto != { tcp, udp } goto gate; "
-			     "th dport 53 accept; "
-			     "jump decided; " FENCE_KEY("ip") " @passed_ip accept; " FENCE_KEY(
-				     "ip6") " @passed_ip6 accept; "
-					    "tcp flags & (fin | rst) != 0 goto gate; "
-					    "ct state new tcp flags & syn == 0 goto gate; "
-					    "add @leaving_ip { " FENCE_KEY(
-						    "ip") " . ct state }; "
-							  "add @leaving_ip6 { " FENCE_KEY(
-								  "ip6") " . ct state }; "
-									 "goto gate; }; "
-									 "chain sender { iifname $own goto leaving; "
-									 "ether saddr & " FENCE_MAC_MASK
-									 " == $mac goto leaving; }; "
-									 "chain to_machine { type filter hook input priority -1; jump sender; }; "
-									 "chain to_others { type filter hook forward priority -1; oifname $own accept; jump sender; }; "
-									 "chain responses { type filter hook postrouting priority 0; "
-									 "oifname $own iifname != $own ct direction reply counter name received; }; }";
+static const char fence_table[] =
+	"table inet $table { flags owner; counter received {}; "
+	FENCE_SETS("ip", "ipv4_addr")
+	FENCE_SETS("ip6", "ipv6_addr")
+	"chain gate {}; "
+	"chain decided {}; "
+	"chain leaving { "
+	"  ct direction reply accept; "
+	"  ct state invalid accept; "
+	"  ether daddr & " FENCE_MAC_MASK " == $mac accept; "
+	"  meta l4proto ipv6-icmp accept; "
+	"  meta pkttype { broadcast, multicast } accept; "
+	"  meta l4proto != { tcp, udp } goto gate; "
+	"  th dport 53 accept; "
+	"  jump decided; "
+	"  " FENCE_KEY("ip") " @passed_ip accept; "
+	"  " FENCE_KEY("ip6") " @passed_ip6 accept; "
+	"  tcp flags & (fin | rst) != 0 goto gate; "
+	"  ct state new tcp flags & syn == 0 goto gate; "
+	"  add @leaving_ip { " FENCE_KEY("ip") " . ct state }; "
+	"  add @leaving_ip6 { " FENCE_KEY("ip6") " . ct state }; "
+	"  goto gate; }; "
+	"chain sender { iifname $own goto leaving; ether saddr & " FENCE_MAC_MASK " == $mac goto leaving; }; "
+	"chain response { oifname $own ct direction reply counter name received; }; "
+	"chain to_machine { type filter hook input priority -1; jump sender; }; "
+	"chain from_machine { type filter hook output priority -1; jump response; }; "
+	"chain through_machine { type filter hook forward priority -1; "
+	"  iifname != $own jump response; oifname $own accept; jump sender; }; }";
+/* clang-format on */
 
 /* A set is never empty. */
 static const char fence_find_bridges[] =
