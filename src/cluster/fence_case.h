@@ -48,7 +48,7 @@ struct fence_case {
 	bool was_refused;
 	/* It has ended, and only its last packets were held. */
 	bool is_over;
-	/* a tool or an ignored service */
+	/* No verdict depends on it, as with a tool or an ignored service. */
 	bool is_unjudged;
 };
 

@@ -13,7 +13,9 @@
 #include "cluster/labels.h"
 #include "compose/port_reservation.h"
 #include "model/plan/program.h"
+#include "nodes/mentions.h"
 #include "nodes/service_kind.h"
+#include "nodes/store_addresses.h"
 
 /* Then the fence holds the connection again. What is no package manager may go on to use it for test traffic. */
 enum { PASS_INSTALLER_S = 15, PASS_START_S = 3 };
@@ -21,7 +23,7 @@ enum { PASS_INSTALLER_S = 15, PASS_START_S = 3 };
 /* Programs start when the fence has closed. */
 #define PROGRAMS_START_NS (30 * NS_PER_S)
 
-enum { NAMES_LOOKED_UP_MAX = 32, OTHER_NAMES_MAX = 4 };
+enum { HTTPS_PORT = 443, NAMES_LOOKED_UP_MAX = 64, OTHER_NAMES_MAX = 4 };
 
 /* This machine, as containers in a virtual machine call it. */
 static const char *const machine_names[] = {"host.docker.internal",
@@ -181,10 +183,20 @@ static bool inquiry_has_peer_in_project(const struct fence_inquiry *q)
 	return false;
 }
 
+/* Many databases look for updates, or report their use. */
+static bool inquiry_is_unjudged(const struct fence_inquiry *q)
+{
+	const struct service s = {.spec = {.image = q->state.image}};
+
+	return service_is_tool(&s) || plan_ignores(q->fence->plan, q->service) ||
+	       text_list_has(&q->fence->plan->blocked_outside, "all") ||
+	       (q->connection->port == HTTPS_PORT &&
+		service_is_store(&(struct compose){0}, &s));
+}
+
 static struct fence_case inquiry_look(struct fence_inquiry *q, const char *address)
 {
 	const struct fence_connection *c = q->connection;
-	const struct service image = {.spec = {.image = q->state.image}};
 	struct fence *f = q->fence;
 	struct text_list machine = {0}, all = {0};
 	bool is_to_machine, awaits_program;
@@ -215,8 +227,7 @@ static struct fence_case inquiry_look(struct fence_inquiry *q, const char *addre
 		.was_refused = text_list_has(&f->refused, address),
 		.is_over = !c->is_new && c->protocol == FENCE_TCP &&
 			   !text_list_has(&q->look.peers, c->to),
-		.is_unjudged = service_is_tool(&image) ||
-			       plan_ignores(f->plan, q->service)};
+		.is_unjudged = inquiry_is_unjudged(q)};
 	text_list_release(&machine);
 	text_list_release(&all);
 	return known;
@@ -241,29 +252,52 @@ static void inquiry_list_named(const struct fence_inquiry *q, struct text_list *
 	}
 }
 
+static void names_add_address(void *arg, const struct store_address *a)
+{
+	struct text_list *names = arg;
+	char *address = outside_address_text(a->host, a->port);
+
+	if (names->len < NAMES_LOOKED_UP_MAX && strchr(a->host, '.'))
+		text_list_add_once(names, address);
+	free(address);
+}
+
+/* Also the links in its mounted sources, since a name says more than an address. */
+static void inquiry_list_mentioned(const struct fence_inquiry *q, struct text_list *out)
+{
+	const struct compose *c = q->fence->cluster->compose;
+	const struct service *s = c ? compose_service(c, q->service) : NULL;
+	char *text = s ? service_config_text(s) : xstrdup("");
+
+	store_addresses_scan(text, NULL, names_add_address, out);
+	free(text);
+}
+
 static void fence_add_other_names(struct strbuf *out, const struct text_list *names,
 				  const char *except)
 {
 	size_t n = 0;
 
 	for (size_t i = 0; i < names->len && n < OTHER_NAMES_MAX; i++)
-		if (names->items[i] != except)
+		if (!str_is(except, names->items[i]))
 			strbuf_addf(out, "%s%s", n++ ? "," : ". Its settings also name ",
 				    names->items[i]);
 }
 
 static int inquiry_end_run(struct fence_inquiry *q, const char *address, struct err *e)
 {
-	struct text_list names = {0};
+	struct text_list named = {0}, names = {0};
 	struct strbuf others = STRBUF_INIT;
 	const char *name;
 
-	inquiry_list_named(q, &names);
+	inquiry_list_named(q, &named);
+	text_list_copy(&names, &named);
+	inquiry_list_mentioned(q, &names);
 	if (names.len)
 		fence_look_into(q->fence, q->sender, q->connection->port, &names,
 				&q->look);
 	name = fence_look_find(&q->look, &names, q->connection);
-	fence_add_other_names(&others, &names, name);
+	fence_add_other_names(&others, &named, name);
 	if (!name)
 		name = address;
 	secret_add_public(name);
@@ -273,6 +307,7 @@ static int inquiry_end_run(struct fence_inquiry *q, const char *address, struct 
 		"or add '--block-outside %s' if it works without, or '--allow-outside %s' to send test traffic there%s",
 		q->service, name, name, name, strbuf_text(&others));
 	strbuf_release(&others);
+	text_list_release(&named);
 	text_list_release(&names);
 	return -1;
 }

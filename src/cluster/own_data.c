@@ -215,21 +215,32 @@ static struct data_place *own_data_new_place(const struct startup *u, struct own
 	return p;
 }
 
+/* "NAME" or "NAME:GROUP"; takes NULL. */
+static bool user_is_not_root(const char *user)
+{
+	size_t len = user ? strcspn(user, ":") : 0;
+
+	return len && strncmp(user, "0", len) != 0 && strncmp(user, "root", len) != 0;
+}
+
 /* A server's data gets a volume of its own wherever it lies, so that it can start empty, and disk faults work. */
 static int own_data_add_server(struct startup *u, struct own_data *d,
-			       const struct user_mount *m, struct err *e)
+			       struct user_mount *m, struct err *e)
 {
 	struct engine *en = startup_engine(u, m->service);
 	struct data_place *p = own_data_find_whole(d, m);
+	const char *user = m->service->spec.user;
 	struct text_list folders = {0};
 	struct image image = {0};
 
-	if (m->mount.is_read_only || storage_is_file(&m->storage))
+	if (m->mount.is_read_only)
 		return 0;
 	if (image_inspect(en, startup_image(u, m->service)->use, &image, e) ==
 	    ENGINE_FAILED)
 		return -1;
-	storage_data_folders(m->service, &image.env, &m->mount, &folders);
+	m->has_user = user_is_not_root(user ? user : image.user);
+	if (!storage_is_file(&m->storage))
+		storage_data_folders(m->service, &image.env, &m->mount, &folders);
 	image_release(&image);
 	if (p && folders.len) {
 		/* A service that prepares the folder starts before its server. */
@@ -281,7 +292,7 @@ static void own_data_add_other(const struct user_mounts *all, struct own_data *d
 	if (!p && (m->stays || !user_mount_is_inside_copy(all, m)))
 		(void)own_data_new_place(all->startup, d, m);
 	/* The copy goes to the user of its service, and root needs none. */
-	else if (p && !p->folders.len && !p->service->spec.user && m->service->spec.user)
+	else if (p && !p->folders.len && m->has_user)
 		p->service = m->service;
 }
 

@@ -13,6 +13,8 @@ struct user_mount {
 	struct service *service;
 	struct mount_map mount;
 	struct storage storage;
+	/* Its container does not run as root; known only for a writable mount. */
+	bool has_user;
 	/* The container gets the original. */
 	bool stays;
 };

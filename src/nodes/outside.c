@@ -248,15 +248,22 @@ static bool outside_has_neighbours(const struct compose *c, const struct service
 /* The fence is around the project's own bridges, on one host. */
 static bool service_can_be_fenced(const struct compose *c, const struct service *s)
 {
+	const char *mode = s->spec.network_mode;
+
 	if (c->topology.hosts.len || outside_has_neighbours(c, s))
 		return false;
+	for (const struct service *o = c->services;
+	     mode && o < c->services + c->n_services; o++)
+		if (o->wave < s->wave && str_starts(mode, "container:") &&
+		    str_is(o->container, mode + strlen("container:")))
+			return service_can_be_fenced(c, o);
 	for (size_t i = 0; i < s->n_networks; i++) {
 		const struct resource *network = compose_network(c, s->networks[i].key);
 
 		if (network && network->driver && strcmp(network->driver, "bridge") != 0)
 			return false;
 	}
-	return !s->spec.network_mode || !strchr(s->spec.network_mode, ':');
+	return !mode || !strchr(mode, ':');
 }
 
 static bool address_is_outside(const struct outside_client *k,

@@ -261,7 +261,7 @@ static int hunt_open_scenario(struct hunt_runs *h, const char *path, const char 
 	given.args = &path;
 	given.scenario_text = text;
 	if (series_jobs_of_option(&given, &jobs, e) < 0 ||
-	    series_preview(&given, NULL, PREVIEW_ASKS, &preview, e) < 0)
+	    series_preview(&given, NULL, PREVIEW_REFUSES, &preview, e) < 0)
 		return -1;
 	if (!preview.starts_cluster)
 		return err_set(

@@ -189,7 +189,7 @@ static void series_discard_output(int fd)
 	(void)pthread_sigmask(SIG_SETMASK, &r->mask_before, NULL);
 	if (!turn.is_shown)
 		series_discard_output(STDOUT_FILENO);
-	run.count[OPTION_OUT] = run.count[OPTION_YES] = 1;
+	run.count[OPTION_OUT] = 1;
 	run.value[OPTION_OUT] = turn.dir;
 	run.count[OPTION_SEED] = turn.seed != NULL;
 	run.value[OPTION_SEED] = seed;
@@ -237,7 +237,7 @@ static const char *series_why_alone(const struct cli *cli, const struct opened *
 	(void)cli_apply_data_mode(cli, &data, &(struct err){0});
 	if (!o->compose)
 		return "all runs use the same cluster";
-	if (data == DATA_IN_PLACE)
+	if (data == DATA_IN_PLACE || o->plan.in_place.len)
 		return "all runs use your data in place";
 	if (o->plan.n_programs)
 		return "your programs would meet at the same ports";
@@ -264,7 +264,7 @@ static const char *series_why_alone(const struct cli *cli, const struct opened *
 		rc = run.value[OPTION_ADOPT]
 			     ? open_adopted(&o, &run, &a.error)
 			     : check_scenario(&o, &run, run.args[0], &a.error);
-	if (rc == 0 && mode == PREVIEW_ASKS && o.compose)
+	if (rc == 0 && mode == PREVIEW_REFUSES && o.compose)
 		rc = outside_confirm(cli, &o, &a.error);
 	if (rc == 0 && cli_apply_seed(cli, &o.plan.seed, &a.error) == 0)
 		series_describe_plan(cli, &o.plan, &a.preview);

@@ -89,8 +89,8 @@ struct series_preview {
 	char label[256];
 };
 
-/* PREVIEW_ASKS: also about addresses outside the project. */
-enum preview_mode { PREVIEW_SILENT, PREVIEW_PRINTS, PREVIEW_ASKS };
+/* PREVIEW_REFUSES: it also fails for an outside server that cannot be blocked. */
+enum preview_mode { PREVIEW_SILENT, PREVIEW_PRINTS, PREVIEW_REFUSES };
 
 /* Checks the files and the settings, and starts nothing. */
 int series_preview(const struct cli *cli, const struct text_list *sets,

@@ -262,8 +262,8 @@ static int varied_series_prepare(struct varied_series *s, struct err *e)
 	    series_shard_of_option(cli, &s->shard, e) < 0)
 		return -1;
 	for (size_t i = 0; i < s->variants.len; i++)
-		if (series_preview(cli, &s->variants.at[i], PREVIEW_ASKS, &s->previews[i],
-				   e) < 0)
+		if (series_preview(cli, &s->variants.at[i], PREVIEW_REFUSES,
+				   &s->previews[i], e) < 0)
 			return -1;
 	s->rounds = (size_t)rounds;
 	s->runner = (struct series_runner){

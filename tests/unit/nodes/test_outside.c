@@ -186,6 +186,8 @@ static const struct {
 } network_rows[] = {
 	{"networks: [default]", OUTSIDE_FENCED},
 	{"network_mode: host", OUTSIDE_OPEN},
+	{"network_mode: 'service:broker'", OUTSIDE_FENCED},
+	{"network_mode: 'container:theirs'", OUTSIDE_OPEN},
 	{"networks: [default, theirs]", OUTSIDE_OPEN},
 	{"networks: [lan]", OUTSIDE_OPEN},
 };
