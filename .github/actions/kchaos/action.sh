@@ -127,7 +127,7 @@ step_run() {
 	output exit-code "$code"
 	output artifact "${folder##*/}"
 	[ ! -d "$folder/run" ] || output directory "$folder/run"
-	if [[ $code != [014] || ! -e $folder/run/results.json ]]; then
+	if [[ $code != [014] || ! -e $folder/run/junit.xml ]]; then
 		echo "kchaos ended with exit code $code and without a verdict. The log of the step has the cause." >>"$GITHUB_STEP_SUMMARY"
 		fail "$((code ? code : 2))" "kchaos ended with exit code $code and without a verdict: see its message above"
 	fi

@@ -250,6 +250,9 @@ static int check_read_options(struct check *c, struct err *e)
 	free(command);
 	if (check_read_rate(cli->value[OPTION_RATE], &r->every_ns, e) < 0)
 		return -1;
+	r->in_place = cli->in_place;
+	cli_split_list(cli, OPTION_ALLOW_OUTSIDE, &r->allowed_outside);
+	cli_split_list(cli, OPTION_BLOCK_OUTSIDE, &r->blocked_outside);
 	cli_split_list(cli, OPTION_SKIP, &r->skipped);
 	for (size_t i = 0; i < r->skipped.len; i++)
 		if (!word_list_has(
@@ -360,6 +363,8 @@ int command_check(const struct cli *cli, struct err *e)
 	text_list_release(&c.request.searched);
 	text_list_release(&c.request.ignored);
 	text_list_release(&c.request.skipped);
+	text_list_release(&c.request.allowed_outside);
+	text_list_release(&c.request.blocked_outside);
 	pair_list_release(&c.request.headers);
 	pair_list_release(&c.variables);
 	return rc;

@@ -196,9 +196,10 @@ static int ci_add_each(struct init_ci *ci, size_t option, const struct text_list
 static int ci_add_options(struct init_ci *ci, struct err *e)
 {
 	static const enum option single[] = {
-		OPTION_PROFILE,       OPTION_KAFKA, OPTION_IMAGE,
-		OPTION_CLIENT_CONFIG, OPTION_URL,   OPTION_TOPIC,
-		OPTION_METHOD,        OPTION_KEY,   OPTION_BODY};
+		OPTION_PROFILE,       OPTION_KAFKA,        OPTION_IMAGE,
+		OPTION_CLIENT_CONFIG, OPTION_URL,          OPTION_TOPIC,
+		OPTION_METHOD,        OPTION_KEY,          OPTION_BODY,
+		OPTION_ALLOW_OUTSIDE, OPTION_BLOCK_OUTSIDE};
 	const struct cli *cli = ci->cli;
 
 	if (ci->job.is_check &&
@@ -210,7 +211,8 @@ static int ci_add_options(struct init_ci *ci, struct err *e)
 			return -1;
 	if (cli->count[OPTION_EXACTLY_ONCE])
 		text_list_add(&ci->job.options, "--exactly-once");
-	if (ci_add_each(ci, OPTION_HEADER, &cli->headers, e) < 0)
+	if (ci_add_each(ci, OPTION_IN_PLACE, &cli->in_place, e) < 0 ||
+	    ci_add_each(ci, OPTION_HEADER, &cli->headers, e) < 0)
 		return -1;
 	return ci_add_each(ci, OPTION_ARRIVES, &cli->arrives, e);
 }

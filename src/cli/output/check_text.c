@@ -35,6 +35,9 @@ static void check_add_cluster(const struct check_request *r, struct strbuf *out)
 		"title: Does the application lose or duplicate records when Kafka fails?\n\n");
 	check_add_value(out, "cluster:\n  compose: ", r->compose.items[0], "\n");
 	check_add_list(out, "  merge", &r->compose, 1);
+	check_add_list(out, "  in_place", &r->in_place, 0);
+	check_add_list(out, "  allow_outside", &r->allowed_outside, 0);
+	check_add_list(out, "  block_outside", &r->blocked_outside, 0);
 	if (r->image)
 		check_add_value(out, "  image: ", r->image, "\n");
 	if (r->client_config)

@@ -22,6 +22,8 @@ struct check_request {
 	/* the broker that is down while the application starts again; NULL: none */
 	const char *bootstrap_node;
 	const char *image, *client_config, *profiles, *kafka;
+	/* the values of --in-place, --allow-outside and --block-outside */
+	struct text_list in_place, allowed_outside, blocked_outside;
 	/* for /bin/sh */
 	struct text_list commands;
 	const char *url, *topic, *send, *method, *key, *body;
