@@ -1,6 +1,6 @@
 /*
  * harmless.h - the one rule for which values of the user may be recorded and shown. It is an allow list: a value that
- * is not known to be harmless counts as a secret (secret.h, docs/reference/secrets.md).
+ * is not known to be harmless counts as a secret (secret.h, docs/reference/touches.md#secrets).
  * Threads: any. Fails: never.
  */
 #ifndef BASE_HARMLESS_H

@@ -1,5 +1,5 @@
 /*
- * secret.h - the secret values that this process has read, and their masking (docs/reference/secrets.md).
+ * secret.h - the secret values that this process has read, and their masking (docs/reference/touches.md#secrets).
  *
  * A credential is known by its name or form (secret_find.h). Any other value of a setting is a secret, too, unless it is
  * harmless (harmless.h). Readers of the user's input add both. Errors, diagnostics, the log, node logs and the texts of

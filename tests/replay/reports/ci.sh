@@ -145,4 +145,5 @@ check "compare takes runs that were cut off, of other scenarios, whatever their 
 check "compare wants two runs" exits 2 "requires RUN RUN..." compare "$golden/hostile"
 check "runs lists a folder" exits 0 "not analysed yet" runs "$work/runs"
 check "show shows a run" exits 0 "kchaos report $work/runs/soon --format junit" show "$work/runs/soon/"
-check "show of what is no run says so" exits 2 "run.json" show "$work"
+mkdir "$work/no-run"
+check "show of what is no run says so" exits 2 "run.json" show "$work/no-run"
