@@ -1,11 +1,13 @@
 /* docker_start.c - creates and starts the containers of all services, in the order of their
  * dependencies. */
 #include "base/mem.h"
+#include "base/str.h"
 #include "cluster/cpu_priority.h"
 #include "cluster/docker_data.h"
 #include "cluster/docker_up.h"
 #include "cluster/fence_rules.h"
 #include "cluster/parallel.h"
+#include "cluster/storage.h"
 #include "compose/port_reservation.h"
 
 /* ---- from a service to its container ---- */
@@ -121,10 +123,12 @@ static void volume_holder_add_mount(struct startup *u, const struct resource *v,
 	const struct service *user = volume_user(u->compose, v, host);
 	struct mount_map *m;
 
-	if (!user || !volume_is_tmpfs(v->driver, &v->options))
+	if (!user || !(volume_is_tmpfs(v->driver, &v->options) ||
+		       str_is(pair_list_get(&v->options, "device"), LAYER_DEVICE)))
 		return;
 	if (!s->image)
-		s->image = xstrdup(startup_image(u, user)->use);
+		s->image = xstrdup(
+			startup_image(u, kafka_service_beside(u->compose, user))->use);
 	m = GROW(s->mounts, s->n_mounts);
 	m->kind = MOUNT_VOLUME;
 	m->source = xstrdup(v->name);
@@ -171,7 +175,7 @@ static int volume_holder_start(struct startup *u, size_t host, struct err *e)
 
 /*
  * A volume in memory is mounted with its first container and gone with its last: without this one a
- * stopped node would lose its data.
+ * stopped node would lose its data. So is an overlay, of which services bind parts.
  */
 int startup_hold_volumes(struct startup *u, struct err *e)
 {

@@ -183,8 +183,8 @@ static int make_network(struct startup *u, struct resource *r, struct err *e)
 	return startup_check_subnet(u, r, e);
 }
 
-static int make_volume(struct startup *u, struct engine *en, const struct resource *r,
-		       struct err *e)
+int startup_make_volume(struct startup *u, struct engine *en, const struct resource *r,
+			struct err *e)
 {
 	struct volume_spec spec = {
 		.name = r->name, .driver = r->driver, .options = r->options};
@@ -201,6 +201,16 @@ static int make_volume(struct startup *u, struct engine *en, const struct resour
 	pair_list_release(&spec.labels);
 	return result == ENGINE_FAILED ? err_wrap(e, "cannot make volume '%s'", r->name)
 				       : 0;
+}
+
+const struct service *kafka_service_beside(const struct compose *c,
+					   const struct service *s)
+{
+	for (size_t i = 0; !s->is_kafka && i < c->n_services; i++)
+		if (c->services[i].is_kafka && !c->services[i].left_out &&
+		    c->services[i].host == s->host)
+			return &c->services[i];
+	return s;
 }
 
 const struct service *volume_user(const struct compose *c, const struct resource *v,
@@ -230,7 +240,7 @@ static int make_volumes(struct startup *u, size_t host, struct err *e)
 			       volume_user(c, v, host);
 
 		if (is_used && !v->is_external &&
-		    make_volume(u, u->engines[host], v, e) < 0)
+		    startup_make_volume(u, u->engines[host], v, e) < 0)
 			return engines_wrap_error(&u->cluster->engines, host, e);
 	}
 	return 0;
@@ -333,9 +343,9 @@ static int make_all(struct startup *u, struct own_data *data, struct err *e)
 	if (rc == 0)
 		rc = startup_check_connectivity(u, e);
 	if (rc == 0)
-		rc = startup_hold_volumes(u, e);
-	if (rc == 0)
 		rc = own_data_fill(u, data, e);
+	if (rc == 0)
+		rc = startup_hold_volumes(u, e);
 	if (rc == 0)
 		rc = startup_start_services(u, e);
 	if (rc == 0)

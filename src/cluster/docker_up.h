@@ -81,6 +81,13 @@ int startup_build_images(struct startup *u, struct pair_list *failed, struct err
  * reported. */
 int startup_skip_services(struct startup *u, struct err *e);
 
+int startup_make_volume(struct startup *u, struct engine *en, const struct resource *r,
+			struct err *e);
+
+/* A node on the service's host, whose image has the usual tools; else the service. */
+const struct service *kafka_service_beside(const struct compose *c,
+					   const struct service *s);
+
 /* A service on the host that has the volume mounted, and is not left out; or NULL. */
 const struct service *volume_user(const struct compose *c, const struct resource *v,
 				  size_t host);
@@ -88,7 +95,7 @@ const struct service *volume_user(const struct compose *c, const struct resource
 /* docker_requirements.c: external networks and volumes must exist; they are not changed. */
 int startup_check_external(const struct startup *u, struct err *e);
 
-/* docker_start.c: on each host, the container that keeps its volumes in memory, if it has such. */
+/* docker_start.c: on each host, the container that keeps its volumes in memory and its overlays mounted, if it has such. */
 int startup_hold_volumes(struct startup *u, struct err *e);
 
 /* docker_start.c: every service, wave after wave, those of a wave side by side. */

@@ -14,7 +14,7 @@ void own_data_release(struct own_data *d)
 		struct data_place *p = &d->places[i];
 
 		FREE_TEXTS(p->place, p->shown, p->source.source, p->source.subpath,
-			   p->user, p->volume);
+			   p->user, p->volume, p->layered);
 		text_list_release(&p->folders);
 		text_list_release(&p->hidden);
 	}

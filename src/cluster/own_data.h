@@ -27,6 +27,7 @@ struct data_place {
 	struct text_list hidden;
 	char *user;   /* a running container that has a server's data mounted, or NULL */
 	char *volume; /* of the run; NULL: it stays in place */
+	char *layered; /* the volume that services mount instead (own_data_layer.c), or NULL */
 	bool starts_empty;
 	/* It does, because its data works only on a disk that ignores letter case. */
 	bool needs_its_disk;
@@ -46,7 +47,7 @@ int own_data_plan(struct startup *u, struct own_data *out, struct err *e);
 /* own_data_readers.c: fails if these commands, which may be NULL, name a file whose copy the services write to. */
 int own_data_check_readers(const struct own_data *d, const char *commands, struct err *e);
 
-/* own_data_copy.c: fills the volumes, which exist by now, and reports all of it in one line. */
+/* own_data_fill.c: fills the volumes, which exist by now, and reports all of it in one line. */
 int own_data_fill(struct startup *u, struct own_data *d, struct err *e);
 
 #endif

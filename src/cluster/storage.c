@@ -30,11 +30,12 @@ static bool volume_is_local(const struct volume *v)
 static const char *volume_device(const struct volume *v)
 {
 	const char *type = pair_list_get(&v->options, "type");
+	const char *device = pair_list_get(&v->options, "device");
 
 	if (type && strcmp(type, "tmpfs") == 0 &&
 	    !str_mentions(pair_list_get(&v->options, "o"), "bind"))
 		return NULL;
-	return pair_list_get(&v->options, "device");
+	return str_is(device, LAYER_DEVICE) ? NULL : device;
 }
 
 bool volume_is_removable(const struct volume *v)

@@ -10,6 +10,9 @@
 
 #include "compose/service.h"
 
+/* The `device` of a volume that is an overlay made by kchaos. */
+#define LAYER_DEVICE "kchaos-layer"
+
 struct storage {
 	bool is_own;
 	/* Equal for the same bytes: a path of the host, "volume:NAME" or "device:DEVICE". NULL: a tmpfs mount. */

@@ -445,8 +445,7 @@ static enum outside_reach outside_port_reach(const struct outside_search *x, int
 	char number[16];
 
 	(void)snprintf(number, sizeof(number), "%d", port);
-	return (kind && kind->port == port) ||
-			       text_names_host(strbuf_text(&x->local_text), number, NULL)
+	return (kind && kind->port == port) || strstr(strbuf_text(&x->local_text), number)
 		       ? OUTSIDE_OPEN
 		       : OUTSIDE_POSSIBLE;
 }

@@ -41,13 +41,11 @@
 	  "shrink a failure for at most this time (default 15m)")                                                   \
 	X(SEED, "seed", 0, "N", "seed of random choices, instead of the scenario's")                                \
 	X(PROJECT, "project", 'p', "NAME", "Compose project name of the cluster")                                   \
-	X(HOSTS, "hosts", 0, "FILE",                                                                                \
-	  "hosts file: the machines that run the nodes; see docs/guides/hosts.md")                                  \
-	X(COMPOSE, "compose", 0, "FILE",                                                                            \
-	  "Compose file instead of the scenario's; several are merged")                                             \
+	X(HOSTS, "hosts", 0, "FILE", "hosts file: the machines that run the nodes")                                 \
+	X(COMPOSE, "compose", 0, "FILE", "Compose file to use; several are merged")                                 \
 	X(PROFILE, "profile", 0, "NAME", "Compose profiles to activate, with commas")                               \
 	X(IMAGE, "image", 0, "REF", "Kafka image instead of the Compose file's")                                    \
-	X(CLIENT_CONFIG, "client-config", 0, "FILE",                                                                \
+	X(CLIENT_CONFIG, "client-config", 0, "F",                                                                   \
 	  "client.properties with the cluster's credentials")                                                       \
 	X(URL, "url", 0, "URL", "send requests to this URL of the application")                                     \
 	X(TOPIC, "topic", 0, "NAME",                                                                                \
@@ -80,7 +78,7 @@
 	  "fail if requests with one key change their order")                                                       \
 	X(INVARIANT, "invariant", 0, "CMD",                                                                         \
 	  "must hold when all work is done; also SERVICE:CMD")                                                      \
-	X(DEAD_LETTERS, "dead-letters", 0, "PLACE",                                                                 \
+	X(DEAD_LETTERS, "dead-letters", 0, "P",                                                                     \
 	  "where ids may end instead, written as for --arrives")                                                    \
 	X(ID_FROM, "id-from", 0, "MEMBER",                                                                          \
 	  "also follow this id of the JSON response; . is all")                                                     \
@@ -91,13 +89,12 @@
 	X(SKIP, "skip", 0, "FAULTS",                                                                                \
 	  "leave out, with commas: refused-writes, database, restart, deployment, second-instance, replay, poison") \
 	X(DATA, "data", 0, "MODE", "your folders and volumes: copy, empty or in-place")                             \
-	X(IN_PLACE, "in-place", 0, "PATH",                                                                          \
-	  "a mounted path or volume that is not copied")                                                            \
-	X(ALLOW_OUTSIDE, "allow-outside", 0, "HOSTS",                                                               \
-	  "outside servers that may get test traffic, with commas")                                                 \
-	X(BLOCK_OUTSIDE, "block-outside", 0, "HOSTS",                                                               \
-	  "outside servers that the application works without")                                                     \
-	X(YES, "yes", 'y', NULL, "allow the outside servers that kchaos cannot block")                              \
+	X(IN_PLACE, "in-place", 0, "PATH", "do not copy this path or volume")                                       \
+	X(ALLOW_OUTSIDE, "allow-outside", 0, "H",                                                                   \
+	  "hosts that may get test traffic, with commas")                                                           \
+	X(BLOCK_OUTSIDE, "block-outside", 0, "H",                                                                   \
+	  "hosts that it works without, with commas")                                                               \
+	X(YES, "yes", 'y', NULL, "allow the hosts that kchaos cannot block")                                        \
 	X(ADOPT, "adopt", 0, "PROJECT",                                                                             \
 	  "attach to the existing cluster of this Compose project")                                                 \
 	X(CLUSTER, "cluster", 0, "FILE",                                                                            \

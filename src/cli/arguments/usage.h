@@ -7,7 +7,7 @@
 
 #include "cli/arguments/command.h"
 
-enum { USAGE_EXAMPLES = 4, USAGE_GROUPS = 6, USAGE_GROUP_OPTIONS = 12 };
+enum { USAGE_EXAMPLES = 4, USAGE_GROUPS = 6, USAGE_GROUP_OPTIONS = 13 };
 
 struct option_use {
 	enum option option; /* never OPTION_HELP, which is zero */

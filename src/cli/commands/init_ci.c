@@ -211,8 +211,7 @@ static int ci_add_options(struct init_ci *ci, struct err *e)
 			return -1;
 	if (cli->count[OPTION_EXACTLY_ONCE])
 		text_list_add(&ci->job.options, "--exactly-once");
-	if (ci_add_each(ci, OPTION_IN_PLACE, &cli->in_place, e) < 0 ||
-	    ci_add_each(ci, OPTION_HEADER, &cli->headers, e) < 0)
+	if (ci_add_each(ci, OPTION_HEADER, &cli->headers, e) < 0)
 		return -1;
 	return ci_add_each(ci, OPTION_ARRIVES, &cli->arrives, e);
 }

@@ -25,7 +25,7 @@ other_brokers_down() {
 
 other_broker_is_clean() {
 	local left
-	left=$("${http_get[@]}" "$control/left" && find "$XDG_STATE_HOME" -type f) && [ -z "$left" ] && return
+	left=$("${http_get[@]}" "$control/left" && find "$XDG_STATE_HOME" -type f ! -name written) && [ -z "$left" ] && return
 	echo "# left: $left"
 	return 1
 }

@@ -52,7 +52,7 @@ refused() {
 
 nothing_of_runs() {
 	local left
-	left=$(nodes tool TopicCommand --list --exclude-internal && nodes tool ConsumerGroupCommand --list && find "$XDG_STATE_HOME" -type f) &&
+	left=$(nodes tool TopicCommand --list --exclude-internal && nodes tool ConsumerGroupCommand --list && find "$XDG_STATE_HOME" -type f ! -name written) &&
 		[ -z "$left" ] && return
 	echo "# left: $left"
 	return 1

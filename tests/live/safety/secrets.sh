@@ -155,7 +155,7 @@ keep 0 plan --json scenario.yaml
 keep 2 validate wrong.yaml
 keep 2 validate --json wrong.yaml
 keep 2 validate --compose wrong-compose.yaml scenario.yaml
-keep 0 run -vv --keep --project "$project" -o "$OUT/run" scenario.yaml
+keep 0 run -vv --keep --allow-outside db --project "$project" -o "$OUT/run" scenario.yaml
 for command in status describe; do keep 0 "$command" --json "$project"; done
 keep 134 run --json --adopt "$project" --client-config client.properties -o "$OUT/adopt" adopt.yaml
 for format in text short summary json junit tap csv html md; do keep 0 report "$OUT/run" --format "$format" -o "$OUT/report.$format"; done

@@ -77,14 +77,24 @@ part_whole() {
 	ends_with 0 1 4
 }
 
-# The whole project is mounted, and the services write into it.
-part_shop() {
-	cp -R "$top/compose/shop" "$work/shop-project" && cd "$work/shop-project" || exit 3
-	echo 'services: {api: &all {user: "0", volumes: [".:/project"], environment: {API_TOKEN: MADEUP13token}}, packing: *all}' >compose.override.yaml
-	options=(--url http://api:8080/orders --body 'order {id}' --setup 'api:rm /project/Shop.java; env | tee /project/new >/proc/1/fd/1'
-		--setup 'packing:test -e /project/new -a ! -e /project/Shop.java')
-	start shop --rehearse
+# shop NAME FOLDER FILES LAYERS : the whole project is mounted, with further files, and the services write into it
+shop() {
+	cp -R "$top/compose/shop" "$work/$2" && cd "$work/$2" && mkdir modules || exit 3
+	seq -f 'modules/%g' "$3" | xargs touch
+	echo 'services: {api: {user: "0", volumes: [".:/project"], environment: {API_TOKEN: MADEUP13token}},
+  packing: {volumes: ["./modules:/modules:ro"]}}' >compose.override.yaml
+	options=(--url http://api:8080/orders --body 'order {id}' --setup 'api:rm /project/modules/1; env | tee /project/modules/new >/proc/1/fd/1'
+		--setup "packing:test -e /modules/new -a ! -e /modules/1 -a -e /modules/$3"
+		--setup "api:grep ' /project ' /proc/mounts | grep -c kchaos-layer | grep -x $4")
+	start "$1" --rehearse
 	ends_with 0
+}
+
+part_shop() {
+	shop small small-project 2 0
+	shop large large-project 5000 1
+	# An overlay takes no such path.
+	shop copied 'a, b' 5000 0
 }
 
 # As the fixtures of pytest and JUnit call it.

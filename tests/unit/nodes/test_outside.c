@@ -186,7 +186,7 @@ static const struct {
 } network_rows[] = {
 	{"networks: [default]", OUTSIDE_FENCED},
 	{"network_mode: host", OUTSIDE_OPEN},
-	{"network_mode: 'service:broker'", OUTSIDE_FENCED},
+	{"network_mode: 'service:kafka'", OUTSIDE_FENCED},
 	{"network_mode: 'container:theirs'", OUTSIDE_OPEN},
 	{"networks: [default, theirs]", OUTSIDE_OPEN},
 	{"networks: [lan]", OUTSIDE_OPEN},

@@ -190,6 +190,7 @@ LOOP_TEST(an_option_given_twice_is_combined_or_refused_by_every_command, OPTION_
 			[OPTION_HEADER] = &cli.headers,
 			[OPTION_PROGRAM] = &cli.programs,
 			[OPTION_SETUP] = &cli.setup,
+			[OPTION_IN_PLACE] = &cli.in_place,
 			[OPTION_SET] = &cli.sets,
 			[OPTION_VARY] = &cli.varied};
 		const struct text_list *all = lists[_i];
