@@ -180,7 +180,23 @@ static int attach_check_client(const struct diags *d, struct err *e)
 	return 0;
 }
 
-struct compose *attach_model(struct engines *engines, const char *project, struct err *e)
+/* `own`: the project's networks. */
+static void model_add_network(struct compose *c, struct service *s, const char *name,
+			      const struct network_list *own)
+{
+	for (size_t i = 0; i < own->len; i++)
+		if (strcmp(own->items[i].name, name) == 0 &&
+		    str_is(own->items[i].driver, "bridge"))
+			return;
+	if (strcmp(name, "host") == 0 && !s->spec.network_mode)
+		s->spec.network_mode = xstrdup(name);
+	else if (strcmp(name, "none") != 0 && !compose_network(c, name))
+		*GROW(c->networks, c->n_networks) = (struct resource){
+			.key = xstrdup(name), .name = xstrdup(name), .is_external = true};
+}
+
+struct compose *attach_model(struct engines *engines, const char *project,
+			     const struct network_list *own, struct err *e)
 {
 	struct attaching a = {.compose = xcalloc(1, sizeof(*a.compose))};
 	struct diags ignored = DIAGS_INIT;
@@ -194,6 +210,12 @@ struct compose *attach_model(struct engines *engines, const char *project, struc
 	}
 	(void)make_topology(a.compose, project, &ignored);
 	diags_release(&ignored);
+	for (size_t i = 0; i < a.compose->n_services; i++) {
+		struct service *s = &a.compose->services[i];
+
+		for (size_t k = 0; k < s->n_networks; k++)
+			model_add_network(a.compose, s, s->networks[k].key, own);
+	}
 	return a.compose;
 }
 

@@ -178,8 +178,10 @@ int attach_topology(struct engines *engines, char *const *missing /* or NULL */,
 		    struct strbuf *aux_services /* or NULL */, struct topology *out,
 		    struct err *e);
 
-/* The services of a running project, as far as its containers tell. NULL: it failed. Caller calls compose_free(). */
-struct compose *attach_model(struct engines *engines, const char *project, struct err *e);
+/* The services of a running project, as far as its containers tell. Networks but its `own` are external.
+ * NULL: it failed. Caller calls compose_free(). */
+struct compose *attach_model(struct engines *engines, const char *project,
+			     const struct network_list *own, struct err *e);
 
 /* ---- docker_image.c: the image to use for one that is named ---- */
 
@@ -217,7 +219,11 @@ struct project_removed;
 int remove_labelled(struct engines *engines, const char *label, bool keep_volumes,
 		    const struct progress *p, struct project_removed *out, struct err *e);
 
-/* The same by a project's name; reports what was removed. */
+/* Removes the containers of a project that have this role, and counts them. */
+int engines_remove_role(struct engines *engines, const char *name, const char *role,
+			size_t *out_n, struct err *e);
+
+/* Everything, by a project's name; reports what was removed. */
 int engines_remove_project(struct engines *engines, const char *name, bool keep_volumes,
 			   const struct progress *p, struct project_removed *out,
 			   struct err *e);

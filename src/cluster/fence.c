@@ -191,21 +191,28 @@ static void *fence_thread(void *arg)
 
 /* ---- putting it up ---- */
 
-static int fence_find_subnets(struct fence *f, struct text_list *out, struct err *e)
+static int fence_list_networks(struct fence *f, struct network_list *out, struct err *e)
 {
 	struct engines *engines = &f->cluster->engines;
 	char *label = label_filter(LABEL_COMPOSE_PROJECT,
 				   f->cluster->base.topology.project);
 	struct engine *en = engines_take(engines, 0, e);
+	int rc = en ? network_list(en, label, out, e) : -1;
+
+	pool_put(&engines->pools[0], en);
+	free(label);
+	return rc;
+}
+
+static int fence_find_subnets(struct fence *f, struct text_list *out, struct err *e)
+{
 	struct network_list all = {0};
-	int rc = en ? network_list(en, label, &all, e) : -1;
+	int rc = fence_list_networks(f, &all, e);
 
 	for (size_t i = 0; i < all.len; i++)
 		if (str_is(all.items[i].driver, "bridge"))
 			text_list_add_once(out, all.items[i].subnet);
-	pool_put(&engines->pools[0], en);
 	network_list_release(&all);
-	free(label);
 	return rc;
 }
 
@@ -279,14 +286,17 @@ bool fence_sees_download(struct fence *f)
 static int fence_read_settings(struct fence *f, struct err *e)
 {
 	struct docker_cluster *d = f->cluster;
-	struct compose *adopted;
+	struct network_list own = {0};
+	struct compose *adopted = NULL;
 
 	if (d->compose) {
 		outside_find(d->compose, f->plan, &(struct outside_machine){0},
 			     &f->named);
 		return 0;
 	}
-	adopted = attach_model(&d->engines, d->base.topology.project, e);
+	if (fence_list_networks(f, &own, e) == 0)
+		adopted = attach_model(&d->engines, d->base.topology.project, &own, e);
+	network_list_release(&own);
 	if (!adopted)
 		return -1;
 	outside_find(adopted, f->plan, &(struct outside_machine){.environment = environ},
@@ -308,6 +318,18 @@ static int fence_go_without(struct fence *f, const struct err *why, struct err *
 	for (size_t i = 0; i < f->named.len; i++)
 		has_fenced |= f->named.items[i].reach == OUTSIDE_FENCED;
 	return has_fenced ? outside_refuse(&f->named, OUTSIDE_FENCED, e) : 0;
+}
+
+/* That of the run which has kept the project would block what this one allows. */
+static int fence_remove_earlier(struct fence *f, struct err *e)
+{
+	struct docker_cluster *d = f->cluster;
+	size_t removed = 0;
+
+	if (!d->base.is_adopted)
+		return 0;
+	return engines_remove_role(&d->engines, d->base.topology.project, FENCE_ROLE,
+				   &removed, e);
 }
 
 int fence_close(struct fence *f, struct err *e)
@@ -334,7 +356,7 @@ int fence_close(struct fence *f, struct err *e)
 				       "the fence around the project does not close");
 		clock_sleep_until(&f->clock, clock_now(&f->clock) + 10 * NS_PER_MS);
 	}
-	return 0;
+	return fence_remove_earlier(f, e);
 }
 
 /* ---- while it stands ---- */
@@ -392,6 +414,7 @@ void fence_free(struct fence *f)
 	free(f->held);
 	text_list_release(&f->used_at_start);
 	text_list_release(&f->refused);
+	fence_look_release(&f->resolved);
 	ids_release(&f->programs);
 	(void)pthread_mutex_destroy(&f->lock);
 	free(f);

@@ -134,7 +134,20 @@ static bool fence_look_resolves(const struct fence_look *l, const char *host,
 		if (strcmp(l->names[i].key, address) == 0 &&
 		    strcmp(l->names[i].value, host) == 0)
 			return true;
-	return strcmp(host, address) == 0;
+	return false;
+}
+
+void fence_look_add_names(struct fence_look *to, const struct fence_look *from)
+{
+	enum { NAMES_MAX = 4096 };
+
+	for (size_t i = 0; i < from->n_names && to->n_names < NAMES_MAX; i++) {
+		const struct text_pair *n = &from->names[i];
+
+		if (!fence_look_resolves(to, n->value, n->key))
+			*GROW(to->names, to->n_names) = (struct text_pair){
+				xstrdup(n->key), xstrdup(n->value)};
+	}
 }
 
 const char *fence_look_find(const struct fence_look *l, const struct text_list *addresses,
@@ -146,7 +159,7 @@ const char *fence_look_find(const struct fence_look *l, const struct text_list *
 		int port;
 		char *host = outside_address_split(addresses->items[i], &port);
 
-		if (fence_look_resolves(l, host, c->to) &&
+		if ((strcmp(host, c->to) == 0 || fence_look_resolves(l, host, c->to)) &&
 		    (port == c->port || (!port && !found)))
 			found = addresses->items[i];
 		free(host);

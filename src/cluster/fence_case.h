@@ -26,6 +26,8 @@ struct fence_look {
 /* `addresses`: as HOST or HOST:PORT. Caller frees. */
 char *fence_look_script(int port, const struct text_list *addresses);
 void fence_look_read(const char *output, struct fence_look *out);
+/* Adds the names that `to` lacks. */
+void fence_look_add_names(struct fence_look *to, const struct fence_look *from);
 void fence_look_release(struct fence_look *l);
 
 /* The one of `addresses` that fits best, or NULL. */

@@ -20,8 +20,8 @@
 /* Then the fence holds the connection again. What is no package manager may go on to use it for test traffic. */
 enum { PASS_INSTALLER_S = 15, PASS_START_S = 3 };
 
-/* Programs start when the fence has closed. */
-#define PROGRAMS_START_NS (30 * NS_PER_S)
+/* Programs start when the fence has closed, and have as long as the warm-up. */
+#define PROGRAMS_START_NS (150 * NS_PER_S)
 
 enum { HTTPS_PORT = 443, NAMES_LOOKED_UP_MAX = 64, OTHER_NAMES_MAX = 4 };
 
@@ -104,7 +104,9 @@ static void fence_look_into(struct fence *f, const struct container_item *c, int
 
 	if (cluster_help(&f->cluster->base, &node, &job, &exit_code, &output, &e) < 0)
 		log_debug("fence", "%s", e.msg);
+	fence_look_release(out);
 	fence_look_read(strbuf_text(&output), out);
+	fence_look_add_names(&f->resolved, out);
 	strbuf_release(&output);
 	free(script);
 }
@@ -209,14 +211,14 @@ static struct fence_case inquiry_look(struct fence_inquiry *q, const char *addre
 	text_list_copy(&all, &f->plan->blocked_outside);
 	fence_look_into(f, q->sender, c->port, &all, &q->look);
 	is_to_machine = address_is_of_machine(c->to) ||
-			fence_look_find(&q->look, &machine, c);
+			fence_look_find(&f->resolved, &machine, c);
 	/* First, because it may begin to listen at any time. */
 	awaits_program = is_to_machine && fence_expects_program(f, c->port);
 	known = (struct fence_case){
-		.is_blocked_by_user = fence_look_find(&q->look, &f->plan->blocked_outside,
-						      c),
-		.is_allowed_by_user = fence_look_find(&q->look, &f->plan->allowed_outside,
-						      c),
+		.is_blocked_by_user = fence_look_find(&f->resolved,
+						      &f->plan->blocked_outside, c),
+		.is_allowed_by_user = fence_look_find(&f->resolved,
+						      &f->plan->allowed_outside, c),
 		.awaits_program = awaits_program,
 		.is_to_run = is_to_machine && inquiry_has_port_of_run(q),
 		.is_starting = !q->look.listens && !inquiry_has_peer_in_project(q),
@@ -296,7 +298,7 @@ static int inquiry_end_run(struct fence_inquiry *q, const char *address, struct 
 	if (names.len)
 		fence_look_into(q->fence, q->sender, q->connection->port, &names,
 				&q->look);
-	name = fence_look_find(&q->look, &names, q->connection);
+	name = fence_look_find(&q->fence->resolved, &names, q->connection);
 	fence_add_other_names(&others, &named, name);
 	if (!name)
 		name = address;
@@ -349,6 +351,9 @@ int fence_judge(struct fence *f, const struct fence_connection *c, struct err *e
 
 		if (q.service)
 			known = inquiry_look(&q, address);
+		/* A look may fail, or get other addresses of a name than the service did. */
+		if (fence_decide(&known) == FENCE_END_RUN)
+			known = inquiry_look(&q, address);
 		rc = inquiry_carry_out(&q, fence_decide(&known), address, e);
 	}
 	inquiry_release(&q);
@@ -396,7 +401,7 @@ int fence_allow_named(struct fence *f, struct err *e)
 		if (service && !topology_by_name(&f->cluster->base.topology, service))
 			fence_look_into(f, c, 1, &f->plan->allowed_outside, &q.look);
 	}
-	fence_add_allowed(f, &q.look, &commands);
+	fence_add_allowed(f, &f->resolved, &commands);
 	for (size_t i = 0; rc == 0 && i < commands.len; i++)
 		rc = fence_send(f, xstrdup(commands.items[i]), e);
 	text_list_release(&commands);

@@ -6,7 +6,7 @@
 #include "base/strbuf.h"
 #include "cluster/docker_cluster.h"
 #include "cluster/fence.h"
-#include "cluster/fence_rules.h"
+#include "cluster/fence_case.h"
 #include "cluster/sidecar.h"
 #include "nodes/outside.h"
 
@@ -38,6 +38,8 @@ struct fence {
 	size_t n_held;
 	/* as ADDRESS:PORT */
 	struct text_list used_at_start, refused;
+	/* The names of all looks, because a server may have other addresses at each. Also of fence_allow_named(). */
+	struct fence_look resolved;
 
 	pthread_mutex_t lock; /* of the rest */
 	struct ids programs;

@@ -4,6 +4,8 @@
  */
 #include "cluster/own_data.h"
 
+#include <unistd.h>
+
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/word_list.h"
@@ -12,9 +14,11 @@
 
 enum { WORDS_MAX = 10000 };
 
+/* Programs and their settings are no results. */
 static bool word_may_name_results(const char *word)
 {
-	static const char sources[] = "sh py js mjs rb pl sql jq awk jar yaml yml";
+	static const char sources[] =
+		"sh py js mjs ts go java rb pl php sql jq awk jar yaml yml ini cfg conf toml env properties pem crt";
 	const char *dot = strrchr(path_last(word), '.');
 
 	return dot ? dot[1] && !word_list_has(sources, dot + 1)
@@ -30,7 +34,9 @@ static bool data_place_has_results(const struct data_place *p, const char *path,
 	for (size_t i = 0; inside && i < p->hidden.len; i++)
 		if (path_below(inside, p->hidden.items[i]))
 			return false;
-	return inside && p->volume && (!path_below(here, p->place) || path_is_file(path));
+	if (!inside || !p->volume || (path_is_file(path) && access(path, X_OK) == 0))
+		return false;
+	return !path_below(here, p->place) || path_is_file(path);
 }
 
 static int own_data_check_word(const struct own_data *d, const char *word,

@@ -431,8 +431,8 @@ static struct removal removal_of_role(struct engines *engines, const char *name,
 	return r;
 }
 
-static int remove_of_role(struct engines *engines, const char *name, const char *role,
-			  size_t *out_n, struct err *e)
+int engines_remove_role(struct engines *engines, const char *name, const char *role,
+			size_t *out_n, struct err *e)
 {
 	struct removal r = removal_of_role(engines, name, role);
 	int rc = remove_containers(&r, out_n, e);
@@ -471,9 +471,9 @@ int project_sweep(const char *engine, const struct hosts *hosts, const char *nam
 
 	*out_n = 0;
 	if (rc == 0)
-		rc = remove_of_role(&engines, name, "helper", out_n, e);
+		rc = engines_remove_role(&engines, name, "helper", out_n, e);
 	if (rc == 0) /* of a process that was killed while it made it: it never ran */
-		rc = remove_of_role(&engines, name, "lock", out_n, e);
+		rc = engines_remove_role(&engines, name, "lock", out_n, e);
 	engines_release(&engines);
 	return rc < 0 ? err_wrap(e, "cannot remove the helpers beside project '%s'", name)
 		      : 0;

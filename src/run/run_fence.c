@@ -6,23 +6,29 @@
 #define DOWNLOADS_NS     (150 * NS_PER_S)
 #define DOWNLOAD_LOOK_NS (100 * NS_PER_MS)
 
+static bool plan_has_own_program(const struct plan *p)
+{
+	for (size_t i = 0; i < p->n_programs; i++)
+		if (!program_is_service(&p->programs[i]))
+			return true;
+	return false;
+}
+
 /* Requests to the application wait for the set-up; all other traffic begins with the load. */
 static bool plan_sends_only_after_setup(const struct plan *p)
 {
 	for (size_t i = 0; i < p->n_workloads; i++)
 		if (p->workloads[i].kind == WORKLOAD_PRODUCE)
 			return false;
-	for (size_t i = 0; i < p->n_programs; i++)
-		if (!program_is_service(&p->programs[i]))
-			return false;
-	return p->n_setup > 0;
+	return p->n_setup > 0 && !plan_has_own_program(p);
 }
 
-/* No request can get through before the application listens. */
+/* No request can get through before the application listens. One on this machine has not started yet. */
 static bool running_is_downloading(const struct running_scenario *r)
 {
 	return fence_sees_download(r->fence) ||
-	       (fence_saw_outside(r->fence) && running_awaits_port(r));
+	       (fence_saw_outside(r->fence) && !plan_has_own_program(r->plan) &&
+		running_awaits_port(r));
 }
 
 static int running_await_downloads(struct running_scenario *r, struct err *e)
@@ -47,13 +53,15 @@ int running_close_fence(struct running_scenario *r, bool is_set_up, struct err *
 	return running_await_downloads(r, e) < 0 ? -1 : fence_close(r->fence, e);
 }
 
-void running_blame_fence(struct running_scenario *r, struct err *e)
+int running_conclude_fence(struct running_scenario *r, int rc, struct err *e)
 {
 	struct err blocked = {0};
 
-	if (e->kind == ERR_INTERRUPTED || e->code == CODE_OUTSIDE_BLOCKED)
-		return;
+	if (rc < 0 && (e->kind == ERR_INTERRUPTED || e->code == CODE_OUTSIDE_BLOCKED))
+		return rc;
 	fence_settle(r->fence);
-	if (fence_check(r->fence, &blocked) < 0 && blocked.code == CODE_OUTSIDE_BLOCKED)
-		*e = blocked;
+	if (fence_check(r->fence, &blocked) == 0 || blocked.code != CODE_OUTSIDE_BLOCKED)
+		return rc;
+	*e = blocked;
+	return -1;
 }

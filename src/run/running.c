@@ -308,6 +308,15 @@ static void running_show_programs_to_fence(const struct running_scenario *r)
 	ids_release(&sessions);
 }
 
+/* If the project or Docker is gone, so is the fence, and that is the better message. */
+static int running_check_fence(const struct running_scenario *r, struct err *e)
+{
+	if (!r->fence || (r->engine && (engine_watch_removed_ns(r->engine) > 0 ||
+					engine_watch_lost_ns(r->engine, NULL) > 0)))
+		return 0;
+	return fence_check(r->fence, e);
+}
+
 /* ---- waiting ---- */
 
 int running_tick(struct running_scenario *r, struct err *e)
@@ -333,7 +342,7 @@ int running_tick(struct running_scenario *r, struct err *e)
 		r->is_cut_short = true;
 		return err_set(e, CODE_INTERRUPTED, "interrupted by Ctrl-C");
 	}
-	if (record_failed(r->record, e) || fence_check(r->fence, e) < 0)
+	if (record_failed(r->record, e) || running_check_fence(r, e) < 0)
 		return -1;
 	if (r->engine && engine_watch_removed_ns(r->engine) > REMOVED_NS)
 		return err_set(

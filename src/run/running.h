@@ -269,8 +269,8 @@ int running_check_connectors(struct running_scenario *r, struct err *e);
 
 /* To be called before the load starts, and after the set-up. It acts at one of the two. */
 int running_close_fence(struct running_scenario *r, bool is_set_up, struct err *e);
-/* A blocked connection is the better explanation of the error that has ended the run. */
-void running_blame_fence(struct running_scenario *r, struct err *e);
+/* At the end of a run, whose result is `rc`. A blocked connection overrules that, also if it is an error. */
+int running_conclude_fence(struct running_scenario *r, int rc, struct err *e);
 
 /* ---- user_setup.c: the commands under `setup`, after load_start() ---- */
 

@@ -447,10 +447,9 @@ int running_teardown(struct running_scenario *r, bool failed, bool *out_recorded
 		rc = -1;
 	if (failed && (r->opts->keep || r->was_adopted))
 		teardown_await_hosts(r);
-	if (rc < 0) {
-		running_blame_fence(r, e);
+	rc = running_conclude_fence(r, rc, e);
+	if (rc < 0)
 		teardown_note_failure(r, e);
-	}
 	*out_recorded = r->load != NULL;
 	if (r->events)
 		(void)running_tick(r, &more); /* writes the last queued events */

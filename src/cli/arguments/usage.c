@@ -52,7 +52,6 @@ static const struct command_usage command_usages[] = {
 		      {OPTION_JSON, "print events as JSON"}}}}},
 	{.command = "check",
 	 .examples = {"check --url http://api:8080/orders --body 'order {id}'",
-		      "check --topic orders --body '{id}' --arrives topic:invoices",
 		      "check -- python3 app.py"},
 	 .groups = {{"what to send",
 		     {{OPTION_URL, NULL},

@@ -115,16 +115,28 @@ part_shared() {
 	scenario
 	SEND=$net.2:$port run known fence.yaml --compose compose.yaml --compose shared.yaml
 	check "a known address ends such a run before it starts" says known "[K353]"
+	SEND=$net.2:$port "$KCHAOS" up -q compose.yaml shared.yaml --project "$project" >/dev/null 2>&1
+	record known-adopted run_adopted known-adopted fence.yaml
+	check "also if the project is adopted" says known-adopted "[K353]"
+	"$KCHAOS" down -q "$project"
 }
 
 part_lasting() {
 	export SEND=$net.2:$port
 	local ask=(docker exec "$project-api-1" python3 -c "import socket; socket.create_connection(('$net.2', $port), 2)")
 	scenario
-	run kept fence.yaml --keep
+	run kept fence.yaml --keep --block-outside all
+	check "an application that works without any server passes" is "$rc" 0 kept
 	check "a project that is kept stays inside" test -z "$("${ask[@]}" 2>/dev/null && echo reached)"
+	sed -i 's/unused/other/' fence.yaml
+	record again run_adopted again fence.yaml --allow-outside "$SEND"
+	check "a later run on it allows what it names" test "$(got request)" -ge 10
 	"$KCHAOS" down -q "$project"
-	check "until it is removed" is_gone
+	check "nothing of either is left" is_gone
+
+	scenario "command: {run: $KCHAOS down -q --force $project}, wait: {for: 1m}"
+	run removed fence.yaml --block-outside all
+	check "a project that others remove is the reason of the end" says removed "were removed from outside"
 
 	scenario "wait: {for: 1m}"
 	name=killed
