@@ -46,6 +46,11 @@ static char *secret_variable_in_environment(const char *value)
 	return found;
 }
 
+static char variable_letter(char c)
+{
+	return (char)(isalnum((unsigned char)c) ? toupper((unsigned char)c) : '_');
+}
+
 /* Caller frees. */
 static char *variable_new_name(const struct pair_list *taken, const char *kind,
 			       const char *name)
@@ -53,8 +58,7 @@ static char *variable_new_name(const struct pair_list *taken, const char *kind,
 	char *stem = xasprintf("KCHAOS_%s_%s", kind, name + strspn(name, "-")), *numbered;
 
 	for (char *c = stem; *c; c++)
-		*c = (char)(isalnum((unsigned char)*c) ? toupper((unsigned char)*c)
-						       : '_');
+		*c = variable_letter(*c);
 	numbered = xstrdup(stem);
 	for (int i = 2; pair_list_get(taken, numbered); i++) {
 		free(numbered);

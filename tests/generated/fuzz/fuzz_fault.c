@@ -5,6 +5,7 @@
 #include "kit.h"
 
 #include "base/log.h"
+#include "cluster/fence_case.h"
 #include "fault/journal.h"
 #include "fault/journal_file.h"
 #include "fault/net_script.h"
@@ -275,11 +276,25 @@ static void wishes(const char *text, UNUSED size_t n)
 	strbuf_release(&said);
 }
 
+/* What the helpers of the fence print. Its addresses become part of a command. */
+static void read_fence_output(const char *text)
+{
+	struct fence_line line = fence_line_read(text);
+	struct fence_look look = {0};
+
+	MUST(line.kind != FENCE_LEAVES || !strpbrk(line.connection.to, " ;\n"));
+	fence_look_read(text, &look);
+	for (size_t i = 0; i < look.n_names; i++)
+		MUST(!strpbrk(look.names[i].key, " ;\n"));
+	fence_look_release(&look);
+}
+
 static void kernels(const char *text, UNUSED size_t n)
 {
 	struct net_seen seen;
 	int64_t packets;
 
+	read_fence_output(text);
 	(void)net_count_rules(text, 7, &packets);
 	MUST(packets >= 0);
 	if (!net_seen_read(text, &seen))
