@@ -87,6 +87,8 @@ int docker_ready(struct cluster *c, int64_t timeout_ns, const struct progress *p
 /* helper_container.c */
 enum { HELP_OUTPUT_MAX = 64 * 1024, HELP_TIMEOUT_S = 30 };
 typeof(cluster_help) docker_help;
+/* The same for a thread that outlasts the cancel flag. */
+typeof(cluster_help) docker_help_to_end;
 typeof(cluster_exec) docker_exec;
 typeof(cluster_exec_streamed) docker_exec_streamed;
 typeof(cluster_read_dir) docker_read_dir;

@@ -102,7 +102,8 @@ static void fence_look_into(struct fence *f, const struct container_item *c, int
 	struct err e = {0};
 	int exit_code;
 
-	if (cluster_help(&f->cluster->base, &node, &job, &exit_code, &output, &e) < 0)
+	if (docker_help_to_end(&f->cluster->base, &node, &job, &exit_code, &output, &e) <
+	    0)
 		log_debug("fence", "%s", e.msg);
 	fence_look_release(out);
 	fence_look_read(strbuf_text(&output), out);

@@ -338,21 +338,40 @@ static int helper_run(struct helper *h, int *out_exit_code, struct strbuf *out,
 	return rc;
 }
 
-int docker_help(struct cluster *c, const struct node *n, const struct helper_job *job,
-		int *out_exit_code, struct strbuf *out, struct err *e)
+/* Runs it, and puts its connection back. */
+static int helper_finish(struct helper *h, int *out_exit_code, struct strbuf *out,
+			 struct err *e)
 {
-	struct helper h = {.cluster = docker_cluster_of(c), .node = n, .job = job};
 	struct strbuf output = STRBUF_INIT;
 	int rc = -1, exit_code = 0;
 
-	h.en = docker_take(c, n, e);
-	if (h.en)
-		rc = helper_run(&h, &exit_code, &output, e);
-	container_spec_release(&h.spec);
+	if (h->en)
+		rc = helper_run(h, &exit_code, &output, e);
+	container_spec_release(&h->spec);
 	if (rc == 0) {
 		*out_exit_code = exit_code;
 		strbuf_add(out, strbuf_text(&output), output.len);
 	}
 	strbuf_release(&output);
-	return docker_put(c, n, h.en, "run a helper beside", rc, e);
+	return docker_put(&h->cluster->base, h->node, h->en, "run a helper beside", rc,
+			  e);
+}
+
+int docker_help(struct cluster *c, const struct node *n, const struct helper_job *job,
+		int *out_exit_code, struct strbuf *out, struct err *e)
+{
+	struct helper h = {.cluster = docker_cluster_of(c), .node = n, .job = job};
+
+	h.en = docker_take(c, n, e);
+	return helper_finish(&h, out_exit_code, out, e);
+}
+
+int docker_help_to_end(struct cluster *c, const struct node *n,
+		       const struct helper_job *job, int *out_exit_code,
+		       struct strbuf *out, struct err *e)
+{
+	struct helper h = {.cluster = docker_cluster_of(c), .node = n, .job = job};
+
+	h.en = pool_take(docker_pool(h.cluster, n), NULL, e);
+	return helper_finish(&h, out_exit_code, out, e);
 }

@@ -302,7 +302,7 @@ static void check_save_path(void *arg, const struct plan *plan)
 	struct check *c = arg;
 	struct check_request r = c->request;
 	struct strbuf text = STRBUF_INIT, sealed = STRBUF_INIT;
-	struct err ignored = {0};
+	struct err e = {0};
 	const struct workload_plan *users = plan_workload(plan, "users");
 
 	if (!users)
@@ -312,11 +312,13 @@ static void check_save_path(void *arg, const struct plan *plan)
 		r.every_ns = users->every_ns;
 	if ((r.found || users->was_slowed) &&
 	    written_scenario_may_replace("check", c->scenario) &&
-	    check_text_write(&r, &text, &ignored) == 0) {
+	    check_text_write(&r, &text, &e) == 0) {
 		written_scenario_refer(&text, &c->variables);
 		written_scenario_seal("check", strbuf_text(&text), &sealed);
-		(void)file_write_atomic(c->scenario, strbuf_text(&sealed), sealed.len,
-					&ignored);
+		if (file_write_atomic(c->scenario, strbuf_text(&sealed), sealed.len, &e) <
+		    0)
+			log_failure(e.code, "check",
+				    "%s; the scenario stays without the path", e.msg);
 	}
 	strbuf_release(&text);
 	strbuf_release(&sealed);
