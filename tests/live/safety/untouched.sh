@@ -6,22 +6,16 @@
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
-readonly applications=$top/tests/data/applications
+# shellcheck source=tests/live/safety/untouched_lib.sh
+. "$here/untouched_lib.sh"
 LIBRARIES=$("$applications/libraries.sh" "$top/build/libraries" stores) && "$applications/databases.sh" postgres || exit 3
 export LIBRARIES MAIL_PORT=$((21000 + $$ % 3000 * 3))
 export HOOK_PORT=$((MAIL_PORT + 1)) CACHE_PORT=$((MAIL_PORT + 2)) API_KEY=MADEUP08query
-export CI=true GITHUB_ACTIONS=true GITHUB_STEP_SUMMARY=$work/summary.out
 readonly outside=smtp.example.test,hooks.example.test,cache.example.test
 
 python3 "$applications/payments/mocks.py" "$(docker network inspect -f '{{(index .IPAM.Config 0).Gateway}}' bridge)" >"$work/mocks" &
 mocks=$!
 trap 'kill $mocks; end' EXIT
-
-# Names, owners, modes, times and contents.
-fingerprint() { find . -mindepth 1 ! -name kchaos-check.yaml -printf '%p %U %m %T@\n' -type f -exec cksum {} \; | sort; }
-is_untouched() { fingerprint | diff "$work/before" - | sed -n '1,10s/^/# /p'; }
-has_no_secret() { ! grep -rIil madeup "$work/$1" "$work"/*.{out,err} kchaos-check.yaml | sed 's/^/# /' | grep .; }
-is_gone() { nothing_left && [ -z "$(docker ps -aq --filter "label=io.kchaos.project=$project")" ]; }
 
 enter_payments() {
 	cp -R "$applications/payments" "$work/$1-project" && cd "$work/$1-project" && mkdir data backup || exit 3
@@ -31,26 +25,6 @@ enter_payments() {
 	options=(--url "http://api:8080/pay?api_key=$API_KEY" --body '{"id": "{id}", "password": "MADEUP09body"}'
 		--header 'Authorization: Bearer MADEUP10bearer' --header 'X-Api-Key: MADEUP11header'
 		--setup 'postgres:PGPASSWORD=MADEUP01default psql -h 127.0.0.1 -U postgres -c "select 1"' --setup 'ADMIN_TOKEN=MADEUP12setup true')
-}
-
-# start NAME ARGS... : kchaos check in the background
-start() {
-	name=$1
-	fingerprint >"$work/before"
-	recorded+=("$name")
-	env --default-signal=INT "$KCHAOS" check --project "$project" -o "$work/$name" "${options[@]}" "${@:2}" \
-		>"$work/$name.out" 2>"$work/$name.err" </dev/null &
-	pid=$!
-}
-
-# ends_with CODE...
-ends_with() {
-	wait "$pid"
-	local status=$?
-	[[ " $* " == *" $status "* ]] || check "$name: it ends with $*" is $status "$1" "$name"
-	check "$name: every file is as before" is_untouched
-	check "$name: no secret is in any output" has_no_secret "$name"
-	check "$name: nothing is left" is_gone
 }
 
 part_blocked() {
