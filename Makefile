@@ -151,15 +151,16 @@ $(FUZZERS): $(BUILD)/%: $(OBJECTS)/tests/generated/fuzz/%.o $(call obj,$(LIBSRC)
 
 $(OBJECTS)/tests/%.o: CFLAGS_ALL += -Itests/support/kit $(shell $(PKG_CONFIG) --cflags check 2>/dev/null) -Wno-pedantic
 # Only these see librdkafka's headers. The others are compiled while it is downloaded and configured.
-KAFKASRC := $(filter src/admin/% src/external/% src/kafka/client/% src/load/drivers/%,$(SRC)) $(filter tests/%.c,$(CFILES))
+KAFKASRC := $(filter src/runner/admin/% src/external/cluster/% src/kafka/client/% src/runner/load/drivers/%,$(SRC)) $(filter tests/%.c,$(CFILES))
 KAFKAOBJ := $(call obj,$(KAFKASRC))
 $(KAFKAOBJ): $(RDKAFKA:%=%/libs)
 # Only code that handles each record or packet gains by -O2. Code that waits for Docker, or reads or writes a file once,
 # gets -Og, which compiles in half the time.
 objects_in = $(call obj,$(filter $(foreach d,$(1),src/$(d)/%),$(SRC)))
-HOTOBJ  := $(call objects_in,base capture kafka/protocol model/run record analyse/common analyse/workloads predict/simulation predict/what_if)
-COLDOBJ := $(call objects_in,admin advice cli cluster compose connect docker expect external fault help kafka/oauth kafka/security messages nodes \
-             run scenario selector stores)
+HOTOBJ  := $(call objects_in,base application/capture kafka/protocol model/run model/failures predict/simulation predict/what_if \
+             $(addprefix runner/,record analyse/common analyse/workloads))
+COLDOBJ := $(call objects_in,cli compose docker kafka/oauth kafka/security model/messages external/cluster hunt/cli predict/cli \
+             $(addprefix application/,cli connect expect fault run stores) $(addprefix runner/,admin advice cluster expect fault run scenario selector))
 level    = $(if $(filter $@,$(COLDOBJ)),-Og,$(if $(filter $@,$(HOTOBJ))$(filter tests/bench/%,$<),-O2,-O1))
 levelled = $(patsubst -O2,$(level),$(CFLAGS_ALL))
 # A unit test runs once, so optimising it costs more than it saves. gcov counts no lines of tests.
@@ -179,10 +180,10 @@ $(patsubst %.o,%.c,$(call obj,$(JOINED))): $(OBJECTS)/joined/%.c: FORCE
 
 # What the page carries. npm is asked when its lock changes, and only then.
 UPLOT   := build/page/npm/node_modules/uplot
-build/page/uplot: src/report/html/package-lock.json src/report/html/uplot.sh
-	$(Q)src/report/html/uplot.sh build/page/npm; touch $@
+build/page/uplot: src/runner/report/html/package-lock.json src/runner/report/html/uplot.sh
+	$(Q)src/runner/report/html/uplot.sh build/page/npm; touch $@
 # The asset of page.css is called page_css.
-EMBEDDED := $(wildcard src/report/html/*.css src/report/html/*.js src/stores/*.sh src/stores/*.js src/stores/*.lua)
+EMBEDDED := $(wildcard src/runner/report/html/*.css src/runner/report/html/*.js src/application/stores/*.sh src/application/stores/*.js src/application/stores/*.lua)
 $(ASSETS): src/packaging/embed.sh $(EMBEDDED) build/page/uplot
 	$(Q)$< $(foreach file,$(EMBEDDED),$(subst .,_,$(notdir $(file)))=$(file)) \
 	  uplot_js=$(UPLOT)/dist/uPlot.iife.min.js uplot_css=$(UPLOT)/dist/uPlot.min.css \
@@ -382,7 +383,7 @@ lint-javascript:                        ## eslint; for what is no test also tsc
 	  --target es2025 --module nodenext --typeRoots build/tools/node/node_modules/@types --types node)
 
 lint-lua:
-	$(Q)luacheck --quiet --no-color src/stores/*.lua
+	$(Q)luacheck --quiet --no-color src/application/stores/*.lua
 
 actionlint:
 	$(Q)$(LINTER) actionlint .github/workflows/*.yml docs/ci/github.yml

@@ -15,10 +15,10 @@
 #define COMPOSE_COMPOSE_H
 
 #include "base/lists.h"
+#include "base/yaml/tree.h"
 #include "model/cluster/override.h"
 #include "model/cluster/topology.h"
 #include "model/kafka/client_config.h"
-#include "yaml/tree.h"
 
 struct compose;
 

@@ -4,9 +4,9 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "base/yaml/interpolate.h"
 #include "compose/build.h"
 #include "compose/words.h"
-#include "yaml/interpolate.h"
 
 /* Far beyond any Dockerfile; what is above is not read. */
 enum { BUILD_STAGES_MAX = 100, STAGE_VARIABLES_MAX = 1000, VARIABLE_BYTES_MAX = 4096 };

@@ -16,7 +16,7 @@
 #define COMPOSE_DOTENV_H
 
 #include "base/lists.h"
-#include "yaml/interpolate.h"
+#include "base/yaml/interpolate.h"
 
 struct dotenv_file {
 	const char *path;

@@ -6,11 +6,11 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/yaml/interpolate.h"
 #include "compose/port_reservation.h"
 #include "compose/port_variables.h"
 #include "compose/project_name.h"
 #include "compose/redact.h"
-#include "yaml/interpolate.h"
 
 /* What Compose looks for in a folder when no file is named, in this order. */
 static const char *const default_names[] = {"compose.yaml", "compose.yml",

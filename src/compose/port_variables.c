@@ -2,9 +2,9 @@
 
 #include "base/ids.h"
 #include "base/mem.h"
+#include "base/yaml/interpolate.h"
 #include "compose/port_reservation.h"
 #include "compose/values.h"
-#include "yaml/interpolate.h"
 
 const char *port_host_part(const char *text, size_t *out_len)
 {

@@ -10,7 +10,7 @@
 #include "base/secret.h"
 #include "base/str.h"
 #include "base/word_list.h"
-#include "yaml/secret_scan.h"
+#include "base/yaml/secret_scan.h"
 
 enum part {
 	PART_FILE,

@@ -2,7 +2,7 @@
 #ifndef COMPOSE_REDACT_H
 #define COMPOSE_REDACT_H
 
-#include "yaml/interpolate.h"
+#include "base/yaml/interpolate.h"
 
 /* Adds those of one document to base/secret.h. To be called before yaml_interpolate(). */
 void compose_scan_secrets(const struct ynode *root, yaml_lookup_fn *lookup, void *arg);

@@ -11,7 +11,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "yaml/hint.h"
+#include "base/yaml/hint.h"
 
 /* ---- numbers and dates as Compose prints them ---- */
 

@@ -7,11 +7,11 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/word_list.h"
+#include "base/yaml/interpolate.h"
+#include "base/yaml/quote.h"
 #include "compose/build.h"
 #include "compose/files.h"
 #include "compose/service_files.h"
-#include "yaml/interpolate.h"
-#include "yaml/quote.h"
 
 struct model_writer {
 	const struct compose *compose;

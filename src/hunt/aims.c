@@ -1,13 +1,13 @@
 #include "hunt/aims.h"
 
-#include "analyse/application/subject.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/yaml/emit.h"
 #include "hunt/hunted_scenario.h"
+#include "model/failures/failover_settings.h"
 #include "model/plan/action.h"
 #include "model/plan/expectation.h"
-#include "predict/failover_settings.h"
-#include "yaml/emit.h"
+#include "runner/analyse/subjects/subject.h"
 
 /* Longer timeouts would leave no time for other faults. */
 #define TIMEOUT_MOST_NS (60 * NS_PER_S)

@@ -6,9 +6,9 @@
 #ifndef HUNT_AIMS_H
 #define HUNT_AIMS_H
 
-#include "analyse/findings/findings.h"
+#include "base/yaml/tree.h"
 #include "hunt/schedule.h"
-#include "yaml/tree.h"
+#include "runner/analyse/findings/findings.h"
 
 /* `root`: as in hunted_scenario.h. `f`: a run of it, which has the settings that are in effect. */
 void hunt_space_find(struct hunt_space *out, const struct ynode *root,

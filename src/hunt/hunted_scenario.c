@@ -2,9 +2,9 @@
 
 #include "base/mem.h"
 #include "base/word_list.h"
+#include "base/yaml/emit.h"
 #include "model/plan/action.h"
 #include "model/plan/expectation.h"
-#include "yaml/emit.h"
 
 #include <inttypes.h>
 

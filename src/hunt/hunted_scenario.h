@@ -8,8 +8,8 @@
 #define HUNT_HUNTED_SCENARIO_H
 
 #include "base/strbuf.h"
+#include "base/yaml/tree.h"
 #include "hunt/schedule.h"
-#include "yaml/tree.h"
 
 /* The phases end with two for each episode, and a last one. */
 enum { PHASES_PER_EPISODE = 2 };

@@ -1,11 +1,11 @@
 #include "hunt/outcome.h"
 
-#include "analyse/application/application.h"
-#include "analyse/application/subject.h"
 #include "base/mem.h"
-#include "expect/accepted.h"
-#include "expect/headline.h"
 #include "hunt/hunted_scenario.h"
+#include "runner/analyse/subjects/application.h"
+#include "runner/analyse/subjects/subject.h"
+#include "runner/expect/accepted.h"
+#include "runner/expect/headline.h"
 
 #include <inttypes.h>
 

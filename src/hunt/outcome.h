@@ -6,9 +6,9 @@
 #ifndef HUNT_OUTCOME_H
 #define HUNT_OUTCOME_H
 
-#include "expect/verdict.h"
+#include "base/yaml/tree.h"
 #include "hunt/schedule.h"
-#include "yaml/tree.h"
+#include "runner/expect/verdict.h"
 
 /* Makes the verdicts anew, as if the episodes in which a fault found no node had been left out. Call it first. */
 void hunt_excuse_missed_faults(const struct findings *f, struct verdicts *v);

@@ -7,8 +7,8 @@
 #ifndef HUNT_SCHEDULE_H
 #define HUNT_SCHEDULE_H
 
-#include "analyse/findings/span.h"
 #include "base/clock.h"
+#include "runner/analyse/findings/span.h"
 
 enum {
 	AIMS_MAX = 112,

@@ -4,12 +4,12 @@
  * An hour at 1000 records a second over 24 partitions, rows in the order of their answers, every
  * record received by a consumer and read back, an outage of 10 s each minute. Prints ms.
  */
-#include "analyse/analyse.h"
-#include "analyse/findings/findings.h"
-#include "analyse/history/history.h"
 #include "base/mem.h"
 #include "base/rng.h"
-#include "report/html/page.h"
+#include "runner/analyse/analyse.h"
+#include "runner/analyse/findings/findings.h"
+#include "runner/analyse/history/history.h"
+#include "runner/report/html/page.h"
 
 enum { PARTITIONS = 24, RATE = 1000 };
 

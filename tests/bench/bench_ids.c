@@ -3,12 +3,12 @@
  * verdicts. The run is made up in memory, with a fault each minute. The first stage lacks each 100th id, and the second
  * one has each 50th twice. Fails if a count is wrong; ids.sh judges the time.
  */
-#include "analyse/analyse.h"
-#include "analyse/application/arrivals.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "expect/verdict.h"
 #include "model/plan/request_id.h"
+#include "runner/analyse/analyse.h"
+#include "runner/analyse/subjects/arrivals.h"
+#include "runner/expect/verdict.h"
 
 enum { IDS = 1000000, STAGES = 2, PIECE = 16384, LOST_EACH = 100, DOUBLED_EACH = 50 };
 

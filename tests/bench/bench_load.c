@@ -9,12 +9,12 @@
  * and CPU seconds of sending and of reading back. Fails when a record is lost, doubled or unaccounted for.
  * BATCH in the environment is batch.size; 16384 when it is not there. JOIN=1 sets join_batches.
  */
-#include "analyse/analyse.h"
-#include "analyse/findings/findings.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "load/load.h"
-#include "load/readback.h"
+#include "runner/analyse/analyse.h"
+#include "runner/analyse/findings/findings.h"
+#include "runner/load/load.h"
+#include "runner/load/readback.h"
 
 #include <librdkafka/rdkafka.h>
 

@@ -10,17 +10,17 @@
  * cluster; each second one leader moves and one ISR shrinks or fills. First the observer and the recorder run alone, with
  * a phase's boundary in the middle, then the workloads with them. Prints one row: see tell().
  */
-#include "analyse/findings/findings.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "fake_node.h"
-#include "load/load.h"
 #include "mock_cluster.h"
-#include "observe/observer.h"
-#include "report/html/page.h"
-#include "report/json/results.h"
-#include "report/text/text_report.h"
+#include "runner/analyse/findings/findings.h"
+#include "runner/load/load.h"
+#include "runner/observe/observer.h"
+#include "runner/report/html/page.h"
+#include "runner/report/json/results.h"
+#include "runner/report/text/text_report.h"
 
 #include <dirent.h>
 #include <signal.h>

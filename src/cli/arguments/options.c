@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "cli/arguments/usage.h"
-#include "expect/verdict.h"
+#include "runner/expect/verdict.h"
 
 const struct option_row cli_options[OPTION_COUNT] = {
 #define OPTION_ROW(id, name, letter, arg, help) [OPTION_##id] = {name, letter, arg, help},

@@ -7,7 +7,7 @@
 #include "cli/output/live.h"
 #include "cli/output/series_output.h"
 #include "cli/output/verdict.h"
-#include "report/json/results.h"
+#include "runner/report/json/results.h"
 
 static void print_line(const char *name, enum verdict v, const char *sentence,
 		       const char *dir)

@@ -5,13 +5,13 @@
 #include "base/format.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "cli/open/external.h"
 #include "cli/open/hosts.h"
 #include "cli/open/project.h"
-#include "cluster/cluster.h"
-#include "cluster/project.h"
-#include "fault/heal.h"
-#include "fault/stored.h"
+#include "external/cli/external.h"
+#include "runner/cluster/cluster.h"
+#include "runner/cluster/project.h"
+#include "runner/fault/heal.h"
+#include "runner/fault/stored.h"
 
 #define HOSTS_NS (30 * NS_PER_S)
 

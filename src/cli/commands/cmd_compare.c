@@ -3,7 +3,7 @@
 #include "cli/open/latest_runs.h"
 #include "cli/output/live.h"
 #include "cli/output/series_output.h"
-#include "report/compare/compare.h"
+#include "runner/report/compare/compare.h"
 
 #include <ctype.h>
 #include <stdio.h>

@@ -1,13 +1,13 @@
 /* cmd_completion.c - `kchaos completion`: a shell's script, or the names it asks for. */
 #include "base/mem.h"
 #include "base/str.h"
+#include "cli/help/term.h"
 #include "cli/open/action_arguments.h"
 #include "cli/open/hosts.h"
 #include "cli/output/completion.h"
-#include "cluster/cluster.h"
-#include "cluster/project.h"
-#include "help/term.h"
-#include "scenario/scenario.h"
+#include "runner/cluster/cluster.h"
+#include "runner/cluster/project.h"
+#include "runner/scenario/scenario.h"
 
 #include <glob.h>
 

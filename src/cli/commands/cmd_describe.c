@@ -1,5 +1,4 @@
 /* cmd_describe.c - `kchaos describe`: tables or a picture of a running cluster, or of the clusters recorded in a run. */
-#include "admin/cluster_description.h"
 #include "base/format.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -9,12 +8,13 @@
 #include "cli/output/formats.h"
 #include "cli/output/live.h"
 #include "cli/output/output_file.h"
-#include "record/description_json.h"
-#include "record/reader.h"
-#include "report/folder.h"
-#include "report/picture/cluster_picture.h"
-#include "report/render/converter.h"
-#include "report/sections/cluster_tables.h"
+#include "runner/admin/cluster_description.h"
+#include "runner/record/description_json.h"
+#include "runner/record/reader.h"
+#include "runner/report/folder.h"
+#include "runner/report/picture/cluster_picture.h"
+#include "runner/report/render/converter.h"
+#include "runner/report/sections/cluster_tables.h"
 
 #include <strings.h>
 

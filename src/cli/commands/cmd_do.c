@@ -2,15 +2,15 @@
 #include "base/layout.h"
 #include "base/log.h"
 #include "base/secret.h"
+#include "cli/help/cluster_json.h"
 #include "cli/open/action_arguments.h"
 #include "cli/open/hosts.h"
 #include "cli/open/node_access.h"
 #include "cli/open/project.h"
 #include "cli/process/pid1.h"
 #include "cli/process/revert_timer.h"
-#include "help/cluster_json.h"
-#include "run/single_action.h"
-#include "scenario/scenario.h"
+#include "runner/run/single_action.h"
+#include "runner/scenario/scenario.h"
 
 /* The user has not seen `text`, so only the messages are of use. */
 static int cmd_do_read_action(struct scenario *scenario, const char *text,

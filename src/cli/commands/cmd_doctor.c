@@ -5,12 +5,12 @@
 #include "base/mem.h"
 #include "base/os.h"
 #include "cli/arguments/command.h"
+#include "cli/help/checks.h"
 #include "cli/open/hosts.h"
 #include "cli/output/live.h"
-#include "cluster/checkup.h"
-#include "help/checks.h"
-#include "load/load.h"
-#include "scenario/scenario.h"
+#include "runner/cluster/checkup.h"
+#include "runner/load/load.h"
+#include "runner/scenario/scenario.h"
 
 #include <arpa/inet.h>
 #include <sys/statvfs.h>

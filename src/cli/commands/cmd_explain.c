@@ -3,11 +3,11 @@
 #include "base/layout.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/yaml/diag.h"
 #include "cli/arguments/command.h"
+#include "cli/help/explain.h"
 #include "cli/output/live.h"
-#include "help/explain.h"
-#include "scenario/scenario.h"
-#include "yaml/diag.h"
+#include "runner/scenario/scenario.h"
 
 static bool is_a_file(const char *name)
 {

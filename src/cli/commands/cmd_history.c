@@ -1,14 +1,14 @@
 /* cmd_history.c - `kchaos history`: prints what a run has seen of a record, or of the examples of its findings. */
-#include "analyse/analyse.h"
-#include "analyse/history/examples.h"
 #include "base/file.h"
 #include "base/mem.h"
 #include "cli/open/latest_runs.h"
 #include "cli/output/formats.h"
 #include "cli/output/live.h"
-#include "report/folder.h"
-#include "report/json/history_json.h"
-#include "report/sections/history_section.h"
+#include "runner/analyse/analyse.h"
+#include "runner/analyse/history/examples.h"
+#include "runner/report/folder.h"
+#include "runner/report/json/history_json.h"
+#include "runner/report/sections/history_section.h"
 
 static void histories_text(const struct findings *f, const struct histories *all,
 			   enum lang lang, struct strbuf *out)

@@ -10,11 +10,11 @@
 #include "cli/commands/init_ci.h"
 #include "cli/commands/init_fit.h"
 #include "cli/commands/init_fixture.h"
+#include "cli/help/template.h"
 #include "cli/open/open.h"
 #include "cli/open/project_folder.h"
 #include "cli/open/replace_option.h"
-#include "help/template.h"
-#include "scenario/scenario.h"
+#include "runner/scenario/scenario.h"
 
 enum { INIT_FILE_MAX = 256 * 1024 };
 

@@ -1,12 +1,12 @@
 /* cmd_logs.c - `kchaos logs`: the last lines of a running node, or all logs of a stored run. */
-#include "analyse/analyse.h"
 #include "base/str.h"
 #include "cli/open/hosts.h"
 #include "cli/open/latest_runs.h"
 #include "cli/open/project.h"
 #include "cli/output/log_text.h"
-#include "cluster/cluster.h"
-#include "report/folder.h"
+#include "runner/analyse/analyse.h"
+#include "runner/cluster/cluster.h"
+#include "runner/report/folder.h"
 
 enum { LOGS_TAIL = 100, LOGS_TAIL_MOST = 1000000 };
 

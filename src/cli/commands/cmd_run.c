@@ -2,7 +2,6 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "cli/open/external.h"
 #include "cli/open/hosts.h"
 #include "cli/open/nodes.h"
 #include "cli/open/open.h"
@@ -19,10 +18,11 @@
 #include "cli/process/retry.h"
 #include "cli/process/run_checks.h"
 #include "cli/process/shared_cluster.h"
+#include "external/cli/external.h"
 #include "kafka/oauth/renewal.h"
-#include "record/writer.h"
-#include "run/run.h"
-#include "scenario/secrets.h"
+#include "runner/record/writer.h"
+#include "runner/run/run.h"
+#include "runner/scenario/secrets.h"
 
 #include <inttypes.h>
 

@@ -4,7 +4,7 @@
 #include "cli/open/latest_runs.h"
 #include "cli/output/live.h"
 #include "cli/output/series_output.h"
-#include "report/run_summary.h"
+#include "runner/report/run_summary.h"
 
 int command_runs(const struct cli *cli, struct err *e)
 {

@@ -1,7 +1,7 @@
 /* cmd_schema.c - `kchaos schema`: prints the JSON Schema of a file or of a command's output. */
 #include "base/strbuf.h"
 #include "cli/arguments/command.h"
-#include "help/schema.h"
+#include "cli/help/schema.h"
 
 static int cmd_schema_fail_unknown(const char *name, struct err *e)
 {

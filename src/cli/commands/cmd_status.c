@@ -1,12 +1,12 @@
 /* cmd_status.c - `kchaos status`: the current state of a running cluster. */
 #include "base/mem.h"
+#include "cli/help/status.h"
 #include "cli/open/node_access.h"
 #include "cli/open/nodes.h"
 #include "cli/open/project.h"
-#include "cluster/cluster.h"
-#include "help/status.h"
 #include "model/run/view_answers.h"
-#include "observe/observer.h"
+#include "runner/cluster/cluster.h"
+#include "runner/observe/observer.h"
 
 /* Twice the observer's slowest question, so that every node has been asked everything. */
 #define LOOK_NS (1200 * NS_PER_MS)

@@ -1,8 +1,7 @@
 /* cmd_up.c - `kchaos up`: starts a cluster without a run; with --rm, for as long as its caller lives. */
-#include "admin/new_topics.h"
-#include "admin/raise_replicas.h"
 #include "base/mem.h"
 #include "cli/commands/cmd_cluster.h"
+#include "cli/help/cluster_json.h"
 #include "cli/open/hosts.h"
 #include "cli/open/node_access.h"
 #include "cli/open/nodes.h"
@@ -12,7 +11,8 @@
 #include "cli/open/replace_option.h"
 #include "cli/process/crash_recovery.h"
 #include "compose/compose.h"
-#include "help/cluster_json.h"
+#include "runner/admin/new_topics.h"
+#include "runner/admin/raise_replicas.h"
 
 #include <poll.h>
 #include <sys/stat.h>

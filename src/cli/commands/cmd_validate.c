@@ -2,15 +2,15 @@
 #include "base/mem.h"
 #include "base/utf8.h"
 #include "cli/arguments/command.h"
+#include "cli/help/validated.h"
 #include "cli/open/open.h"
 #include "cli/open/outside_check.h"
 #include "cli/open/peculiar_files.h"
 #include "cli/process/experiments.h"
 #include "cli/process/run_checks.h"
 #include "compose/build.h"
-#include "expect/left_out.h"
-#include "help/validated.h"
 #include "model/plan/survival.h"
+#include "runner/expect/left_out.h"
 
 /* The errors were printed already. Keeps only what determines the exit code. */
 static int cmd_validate_set_exit_code(const struct err *why, struct err *e)

@@ -2,9 +2,9 @@
 #include "base/layout.h"
 #include "base/mem.h"
 #include "cli/arguments/usage.h"
+#include "cli/help/explain.h"
 #include "cli/open/action_arguments.h"
 #include "cli/output/formats.h"
-#include "help/explain.h"
 
 enum { HELP_WIDTH = 80, HELP_INDENT = 26 };
 

@@ -2,6 +2,8 @@
 
 #include <unistd.h>
 
+#include "application/cli/check_project.h"
+#include "application/cli/check_text.h"
 #include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
@@ -9,16 +11,14 @@
 #include "base/secret_variables.h"
 #include "base/shipped.h"
 #include "base/str.h"
-#include "cli/open/check_project.h"
+#include "base/yaml/quote.h"
 #include "cli/open/open.h"
 #include "cli/open/project_folder.h"
-#include "cli/output/check_text.h"
 #include "cli/output/written_scenario.h"
 #include "compose/build.h"
-#include "nodes/load.h"
-#include "scenario/body_file.h"
-#include "scenario/texts.h"
-#include "yaml/quote.h"
+#include "compose/nodes/load.h"
+#include "runner/scenario/body_file.h"
+#include "runner/scenario/texts.h"
 
 enum { JOB_FILE_MAX = 256 * 1024 };
 

@@ -8,7 +8,7 @@
 #define CLI_COMMANDS_INIT_CI_H
 
 #include "cli/arguments/command.h"
-#include "help/template.h"
+#include "cli/help/template.h"
 
 struct init_ci {
 	const struct cli *cli;

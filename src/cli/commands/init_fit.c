@@ -2,11 +2,11 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "cli/help/template.h"
 #include "cli/output/written_scenario.h"
-#include "cluster/cluster.h"
-#include "help/template.h"
-#include "nodes/load.h"
-#include "scenario/scenario.h"
+#include "compose/nodes/load.h"
+#include "runner/cluster/cluster.h"
+#include "runner/scenario/scenario.h"
 
 struct compose *init_load_compose(const struct cli *cli, const char *path)
 {

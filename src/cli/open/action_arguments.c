@@ -2,10 +2,10 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "fault/action.h"
-#include "yaml/diag.h"
-#include "yaml/quote.h"
-#include "yaml/tree.h"
+#include "base/yaml/diag.h"
+#include "base/yaml/quote.h"
+#include "base/yaml/tree.h"
+#include "runner/fault/action.h"
 
 enum { FINDS_TOPICS_IN_RUNS = ACTION_POISONS | ACTION_REFUSES_WRITES };
 

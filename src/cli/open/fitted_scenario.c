@@ -3,7 +3,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/shipped.h"
-#include "help/template.h"
+#include "cli/help/template.h"
 
 bool scenario_is_shipped(const char *path)
 {

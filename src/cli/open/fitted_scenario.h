@@ -7,7 +7,7 @@
 #define CLI_OPEN_FITTED_SCENARIO_H
 
 #include "cli/open/program_option.h"
-#include "scenario/scenario.h"
+#include "runner/scenario/scenario.h"
 
 /* May loading it again, by the next function, change anything? */
 bool scenario_may_change(const struct cli *cli, const char *path);

@@ -6,11 +6,11 @@
 #include "base/utf8.h"
 #include "base/word_list.h"
 #include "cli/open/project.h"
-#include "cluster/project.h"
-#include "fault/journal.h"
-#include "fault/saved_command.h"
 #include "kafka/oauth/token.h"
-#include "scenario/scenario.h"
+#include "runner/cluster/project.h"
+#include "runner/fault/journal.h"
+#include "runner/fault/saved_command.h"
+#include "runner/scenario/scenario.h"
 
 #include <inttypes.h>
 #include <unistd.h>

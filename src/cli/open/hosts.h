@@ -10,7 +10,7 @@
 #define CLI_OPEN_HOSTS_H
 
 #include "cli/arguments/command.h"
-#include "cluster/cluster.h"
+#include "runner/cluster/cluster.h"
 
 /* The hosts file of --hosts; none given: no hosts. Mistakes in it are printed. `out` is overwritten. */
 int hosts_of_option(const struct cli *cli, struct hosts *out, struct err *e);

@@ -3,7 +3,7 @@
 #include "base/clock.h"
 #include "base/file.h"
 #include "base/layout.h"
-#include "report/run_summary.h"
+#include "runner/report/run_summary.h"
 
 #include <sys/stat.h>
 

@@ -8,8 +8,8 @@
 #ifndef CLI_OPEN_NODE_ACCESS_H
 #define CLI_OPEN_NODE_ACCESS_H
 
-#include "cluster/cluster.h"
-#include "run/signals.h"
+#include "runner/cluster/cluster.h"
+#include "runner/run/signals.h"
 
 struct node_access {
 	struct cluster *cluster;

@@ -5,8 +5,8 @@
 #ifndef CLI_OPEN_NODES_H
 #define CLI_OPEN_NODES_H
 
-#include "cluster/cluster.h"
-#include "help/cluster_json.h"
+#include "cli/help/cluster_json.h"
+#include "runner/cluster/cluster.h"
 
 #include <stdio.h>
 

@@ -5,7 +5,6 @@
 #include "base/mem.h"
 #include "base/rng.h"
 #include "base/str.h"
-#include "cli/open/external.h"
 #include "cli/open/fitted_scenario.h"
 #include "cli/open/hosts.h"
 #include "cli/open/nodes.h"
@@ -14,14 +13,15 @@
 #include "cli/open/plan_options.h"
 #include "cli/open/replace_option.h"
 #include "cli/open/running_cluster.h"
+#include "compose/nodes/load.h"
+#include "compose/nodes/translate.h"
 #include "compose/variable_names.h"
-#include "load/load.h"
+#include "external/cli/external.h"
 #include "model/plan/expectation.h"
 #include "model/plan/survival.h"
-#include "nodes/load.h"
-#include "nodes/translate.h"
-#include "scenario/scenario.h"
-#include "scenario/script_source.h"
+#include "runner/load/load.h"
+#include "runner/scenario/scenario.h"
+#include "runner/scenario/script_source.h"
 
 #include <inttypes.h>
 

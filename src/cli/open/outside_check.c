@@ -4,10 +4,10 @@
 #include "base/spawn.h"
 #include "cli/arguments/command.h"
 #include "cli/open/project.h"
+#include "compose/nodes/outside.h"
+#include "compose/nodes/store_addresses.h"
 #include "compose/port_reservation.h"
 #include "compose/service.h"
-#include "nodes/outside.h"
-#include "nodes/store_addresses.h"
 
 /* Only a command that chooses ports looks at them. */
 static struct outside_machine outside_this_machine(const struct compose *c)

@@ -1,11 +1,11 @@
 #include "cli/open/peculiar_files.h"
 
-#include "analyse/cluster/peculiarities.h"
 #include "base/str.h"
+#include "compose/nodes/compose_settings.h"
+#include "compose/nodes/container_habits.h"
+#include "compose/nodes/settings.h"
 #include "model/run/peculiar_setup.h"
-#include "nodes/container_habits.h"
-#include "nodes/settings.h"
-#include "predict/input/compose_settings.h"
+#include "runner/analyse/cluster/peculiarities.h"
 
 static void peculiar_warn(struct diags *out, const struct service *s, struct message text,
 			  struct message fix)

@@ -3,8 +3,8 @@
 #define CLI_OPEN_PLAN_OPTIONS_H
 
 #include "cli/arguments/command.h"
-#include "cluster/cluster.h"
 #include "model/plan/plan.h"
+#include "runner/cluster/cluster.h"
 
 /* All of them, including those below. */
 int cli_apply_options(const struct cli *cli, struct plan *plan, struct err *e);

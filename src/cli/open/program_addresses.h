@@ -8,7 +8,7 @@
 
 #include "base/strbuf.h"
 #include "compose/service.h"
-#include "scenario/script_source.h"
+#include "runner/scenario/script_source.h"
 
 /* Keeps the variables that the run has to set. `c` may be NULL. */
 void program_choose_variables(const struct compose *c, const char *command,

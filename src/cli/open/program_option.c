@@ -2,12 +2,12 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/yaml/quote.h"
 #include "cli/open/program_addresses.h"
 #include "compose/service.h"
 #include "model/run/ledger.h"
 #include "model/run/watched.h"
-#include "scenario/script_source.h"
-#include "yaml/quote.h"
+#include "runner/scenario/script_source.h"
 
 #include <ctype.h>
 

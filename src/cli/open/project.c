@@ -5,9 +5,9 @@
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "cli/open/hosts.h"
-#include "cluster/cluster.h"
-#include "cluster/project.h"
-#include "fault/heal.h"
+#include "runner/cluster/cluster.h"
+#include "runner/cluster/project.h"
+#include "runner/fault/heal.h"
 
 #define JOURNAL_WAIT_NS (180 * NS_PER_S)
 

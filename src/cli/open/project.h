@@ -6,8 +6,8 @@
 #define CLI_OPEN_PROJECT_H
 
 #include "cli/arguments/command.h"
-#include "fault/heal.h"
-#include "fault/journal.h"
+#include "runner/fault/heal.h"
+#include "runner/fault/journal.h"
 
 /* `given`, or when NULL the only project of ours on the engine (those of --hosts); an error that lists them when
  * there are none or several. Caller frees. */

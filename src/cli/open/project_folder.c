@@ -3,7 +3,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "scenario/scenario.h"
+#include "runner/scenario/scenario.h"
 
 /* The absolute path without links; "" for "/", so that a slash and a name can follow. */
 static char *folder_resolve(const char *dir)

@@ -7,10 +7,10 @@
 #include "base/mem.h"
 #include "base/shell_word.h"
 #include "base/str.h"
+#include "compose/nodes/load.h"
 #include "compose/service.h"
 #include "compose/write.h"
-#include "nodes/load.h"
-#include "report/sections/replacement_story.h"
+#include "runner/report/sections/replacement_story.h"
 
 int replace_plan_of_option(const struct cli *cli, struct replace_plan *plan,
 			   struct err *e)

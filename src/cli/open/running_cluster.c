@@ -2,10 +2,10 @@
 #include "cli/open/running_cluster.h"
 
 #include "base/mem.h"
-#include "cli/open/external.h"
 #include "cli/open/fitted_scenario.h"
 #include "cli/open/hosts.h"
 #include "cli/open/plan_options.h"
+#include "external/cli/external.h"
 
 /* The scenario's Compose file is not read: whatever the cluster was started from, it is there. */
 static int load_adopted(const struct cli *cli, struct scenario *s, const char *path,

@@ -5,7 +5,7 @@
 #define CLI_OPEN_RUNNING_CLUSTER_H
 
 #include "cli/open/open.h"
-#include "scenario/scenario.h"
+#include "runner/scenario/scenario.h"
 
 int diags_check_errors(const struct diags *d, const char *what, struct err *e);
 int scenario_check_clients(struct scenario *s, const char *image /* or NULL */,

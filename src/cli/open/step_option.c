@@ -1,9 +1,9 @@
 #include "cli/open/step_option.h"
 
 #include "cli/arguments/command.h"
+#include "compose/nodes/service_kind.h"
 #include "compose/service.h"
 #include "model/plan/expectation.h"
-#include "nodes/service_kind.h"
 
 #include <poll.h>
 #include <termios.h>

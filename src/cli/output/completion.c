@@ -2,9 +2,9 @@
 
 #include "base/mem.h"
 #include "cli/arguments/usage.h"
+#include "cli/help/schema.h"
+#include "cli/help/template.h"
 #include "cli/output/formats.h"
-#include "help/schema.h"
-#include "help/template.h"
 
 /* What stands for an argument or an option's value, by its name in help ("SCENARIO"). */
 enum completion_kind {

@@ -6,12 +6,12 @@
 #include "base/word_list.h"
 #include "cli/output/console.h"
 #include "cli/output/output_file.h"
-#include "report/ci/ci.h"
-#include "report/ci/summary.h"
-#include "report/document/writeup.h"
-#include "report/html/page.h"
-#include "report/json/results.h"
-#include "report/text/text_report.h"
+#include "runner/report/ci/ci.h"
+#include "runner/report/ci/summary.h"
+#include "runner/report/document/writeup.h"
+#include "runner/report/html/page.h"
+#include "runner/report/json/results.h"
+#include "runner/report/text/text_report.h"
 
 #include <strings.h>
 

@@ -5,7 +5,7 @@
 #ifndef CLI_OUTPUT_FORMATS_H
 #define CLI_OUTPUT_FORMATS_H
 
-#include "report/loaded_run.h"
+#include "runner/report/loaded_run.h"
 
 struct format {
 	const char *name; /* first member: str_nearest() walks these */

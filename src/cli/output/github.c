@@ -3,7 +3,7 @@
 #include "base/log.h"
 #include "base/str.h"
 #include "cli/output/console.h"
-#include "report/ci/github.h"
+#include "runner/report/ci/github.h"
 
 /* Other steps' and runs' sections stay. */
 static int github_append_file(const char *path, const struct strbuf *text, struct err *e)

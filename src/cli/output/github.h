@@ -6,7 +6,7 @@
 #ifndef CLI_OUTPUT_GITHUB_H
 #define CLI_OUTPUT_GITHUB_H
 
-#include "report/loaded_run.h"
+#include "runner/report/loaded_run.h"
 
 /* Appends the run to the file that GITHUB_STEP_SUMMARY names, and prints annotations if GITHUB_ACTIONS is true. */
 void github_write_report_in_ci(const struct loaded_run *run);

@@ -6,7 +6,7 @@
 #include "base/utf8.h"
 #include "cli/output/console.h"
 #include "cli/output/live_block.h"
-#include "record/writer.h"
+#include "runner/record/writer.h"
 
 #include <sys/ioctl.h>
 #include <unistd.h>

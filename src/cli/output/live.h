@@ -9,7 +9,7 @@
 #define CLI_OUTPUT_LIVE_H
 
 #include "base/strbuf.h"
-#include "run/run.h"
+#include "runner/run/run.h"
 
 #include <pthread.h>
 

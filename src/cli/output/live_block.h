@@ -7,7 +7,7 @@
 #define CLI_OUTPUT_LIVE_BLOCK_H
 
 #include "base/strbuf.h"
-#include "run/run.h"
+#include "runner/run/run.h"
 
 struct live_look {
 	/* Of the first phase: times count from it, as in the reports. NEVER: it has not begun. */

@@ -1,15 +1,15 @@
 #include "cli/output/log_text.h"
 
-#include "analyse/cluster/exits.h"
 #include "base/clock.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "model/kafka/kafka_error.h"
 #include "model/kafka/log_format.h"
-#include "record/merged_logs.h"
-#include "report/sections/sentences.h"
-#include "report/sections/time_of_day.h"
+#include "runner/analyse/cluster/exits.h"
+#include "runner/record/merged_logs.h"
+#include "runner/report/sections/sentences.h"
+#include "runner/report/sections/time_of_day.h"
 
 #include <inttypes.h>
 

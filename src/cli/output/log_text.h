@@ -6,7 +6,7 @@
 #ifndef CLI_OUTPUT_LOG_TEXT_H
 #define CLI_OUTPUT_LOG_TEXT_H
 
-#include "analyse/findings/findings.h"
+#include "runner/analyse/findings/findings.h"
 
 struct log_choice {
 	/* both ends are included */

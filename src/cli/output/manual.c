@@ -3,9 +3,9 @@
 #include "base/layout.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "cli/help/codes.h"
+#include "cli/help/term.h"
 #include "cli/output/manual_lists.h"
-#include "help/codes.h"
-#include "help/term.h"
 
 #include <ctype.h>
 

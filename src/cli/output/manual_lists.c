@@ -2,9 +2,9 @@
 
 #include "base/mem.h"
 #include "cli/arguments/usage.h"
-#include "fault/action.h"
 #include "model/plan/answer_kind.h"
 #include "model/plan/expectation.h"
+#include "runner/fault/action.h"
 
 #include <ctype.h>
 

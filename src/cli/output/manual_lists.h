@@ -7,7 +7,7 @@
 #define CLI_OUTPUT_MANUAL_LISTS_H
 
 #include "base/strbuf.h"
-#include "help/term.h"
+#include "cli/help/term.h"
 
 struct markup {
 	void (*heading)(const char *name, struct strbuf *out);

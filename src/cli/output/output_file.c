@@ -4,8 +4,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/written.h"
-#include "record/reader.h"
-#include "report/folder.h"
+#include "runner/record/reader.h"
+#include "runner/report/folder.h"
 
 #include <fcntl.h>
 #include <limits.h>

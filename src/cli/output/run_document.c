@@ -5,8 +5,8 @@
 #include "base/word_list.h"
 #include "cli/output/formats.h"
 #include "cli/output/output_file.h"
-#include "report/document/writeup.h"
-#include "report/render/converter.h"
+#include "runner/report/document/writeup.h"
+#include "runner/report/render/converter.h"
 
 #include <time.h>
 

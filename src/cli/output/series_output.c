@@ -4,7 +4,7 @@
 #include "base/word_list.h"
 #include "cli/output/github.h"
 #include "cli/output/live.h"
-#include "report/document/writeup.h"
+#include "runner/report/document/writeup.h"
 
 void series_print_tree(const struct tree *tree)
 {

@@ -2,8 +2,8 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "cli/output/hunt_report.h"
-#include "report/sections/section_list.h"
+#include "hunt/cli/hunt_report.h"
+#include "runner/report/sections/section_list.h"
 
 static void series_result_conclude(struct series_result *r, enum verdict v,
 				   const char *sentence)

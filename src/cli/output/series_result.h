@@ -6,9 +6,9 @@
 #ifndef CLI_OUTPUT_SERIES_RESULT_H
 #define CLI_OUTPUT_SERIES_RESULT_H
 
-#include "cli/output/hunt_summary.h"
-#include "report/compare/series.h"
-#include "report/series_state.h"
+#include "hunt/cli/hunt_summary.h"
+#include "runner/report/compare/series.h"
+#include "runner/report/series_state.h"
 
 struct series_result {
 	/* borrowed */

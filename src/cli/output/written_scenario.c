@@ -3,7 +3,7 @@
 #include "base/crc32c.h"
 #include "base/file.h"
 #include "base/mem.h"
-#include "scenario/secrets.h"
+#include "runner/scenario/secrets.h"
 
 #include <inttypes.h>
 

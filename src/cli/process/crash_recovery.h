@@ -12,7 +12,7 @@
 #ifndef CLI_PROCESS_CRASH_RECOVERY_H
 #define CLI_PROCESS_CRASH_RECOVERY_H
 
-#include "run/watchdog.h"
+#include "runner/run/watchdog.h"
 
 void crash_recovery_run(const struct watched_run *w);
 

@@ -7,7 +7,7 @@
 #define CLI_PROCESS_EXPERIMENTS_H
 
 #include "cli/process/series_runner.h"
-#include "report/compare/series.h"
+#include "runner/report/compare/series.h"
 
 struct variants {
 	/* values of --set */

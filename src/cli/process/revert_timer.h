@@ -9,7 +9,7 @@
 #define CLI_PROCESS_REVERT_TIMER_H
 
 #include "cli/arguments/command.h"
-#include "run/watchdog.h"
+#include "runner/run/watchdog.h"
 
 /* To be called before any thread is created. `cli` has the hosts and the credentials of the cluster. */
 struct watchdog *revert_timer_start(const struct cli *cli, struct err *e);

@@ -5,7 +5,7 @@
 #include "cli/output/run_document.h"
 #include "cli/process/experiments.h"
 #include "cli/process/retry.h"
-#include "record/vacant_dir.h"
+#include "runner/record/vacant_dir.h"
 
 static int run_check_adopt(const struct cli *cli, struct err *e)
 {

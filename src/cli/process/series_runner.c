@@ -11,9 +11,9 @@
 #include "cli/open/plan_options.h"
 #include "cli/process/lifeline.h"
 #include "compose/compose.h"
-#include "expect/verdict.h"
-#include "run/reuse.h"
-#include "run/signals.h"
+#include "runner/expect/verdict.h"
+#include "runner/run/reuse.h"
+#include "runner/run/signals.h"
 
 #include <fcntl.h>
 #include <sys/wait.h>

@@ -3,8 +3,8 @@
 #include "base/log.h"
 #include "base/rng.h"
 #include "cli/process/crash_recovery.h"
-#include "cluster/project.h"
-#include "run/reuse.h"
+#include "runner/cluster/project.h"
+#include "runner/run/reuse.h"
 
 #include <inttypes.h>
 

@@ -8,7 +8,7 @@
 #define CLI_PROCESS_SHARED_CLUSTER_H
 
 #include "cli/open/open.h"
-#include "run/run.h"
+#include "runner/run/run.h"
 
 struct shared_cluster {
 	/* It removes the cluster if the series is killed between two runs. NULL: there is none. */

@@ -1,12 +1,12 @@
 /* try_fixes.c - --try-fixes: after a FAIL, runs the scenario with each candidate until one has been measured as a fix. */
 #include "cli/process/experiments.h"
 
-#include "advice/candidates.h"
 #include "base/file.h"
 #include "base/format.h"
 #include "base/mem.h"
 #include "cli/output/run_document.h"
 #include "cli/output/series_output.h"
+#include "runner/advice/candidates.h"
 
 struct fix_trials {
 	const struct cli *cli;

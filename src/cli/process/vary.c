@@ -6,8 +6,8 @@
 #include "base/str.h"
 #include "cli/output/run_document.h"
 #include "cli/output/series_output.h"
-#include "record/writer.h"
-#include "scenario/scenario.h"
+#include "runner/record/writer.h"
+#include "runner/scenario/scenario.h"
 
 /* The answer to `which_role` rests on verdicts, which vary less than times. */
 enum { USUAL_ROUNDS = 3, ROLE_ROUNDS = 2 };

@@ -3,7 +3,7 @@
  *
  * A hop leads from a stage to one that follows it.
  *
- * Invariants, on which analyse/application/id_fates.c relies:
+ * Invariants, on which application/analyse/ids/id_fates.c relies:
  * - A stage has one parent, with a lower index. One pass in the order of the indexes meets each parent first.
  * - No stage follows a log.
  * - An id stops at most once on a branch. The stages behind that hop have not lost it.

@@ -1,12 +1,12 @@
 #include "predict/check/forecast_check.h"
 
-#include "analyse/application/subject.h"
-#include "analyse/cluster/peculiarities.h"
-#include "analyse/findings/phase_name.h"
 #include "base/mem.h"
 #include "model/plan/action.h"
 #include "model/run/header.h"
 #include "predict/check/run_compose.h"
+#include "runner/analyse/cluster/peculiarities.h"
+#include "runner/analyse/findings/phase_name.h"
+#include "runner/analyse/subjects/subject.h"
 
 #include <math.h>
 #include <string.h>

@@ -13,9 +13,9 @@
 #ifndef PREDICT_CHECK_FORECAST_CHECK_H
 #define PREDICT_CHECK_FORECAST_CHECK_H
 
-#include "analyse/findings/findings.h"
-#include "predict/input/compose_settings.h"
+#include "compose/nodes/compose_settings.h"
 #include "predict/simulation/forecast.h"
+#include "runner/analyse/findings/findings.h"
 
 enum agreement {
 	AGREES,

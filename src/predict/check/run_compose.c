@@ -3,9 +3,9 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "compose/nodes/compose_settings.h"
+#include "compose/nodes/load.h"
 #include "compose/service.h"
-#include "nodes/load.h"
-#include "predict/input/compose_settings.h"
 
 /* The variables that the run used, so that the result does not depend on the environment of
  * this process. */

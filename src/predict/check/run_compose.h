@@ -7,7 +7,7 @@
 #define PREDICT_CHECK_RUN_COMPOSE_H
 
 #include "compose/compose.h"
-#include "record/reader.h"
+#include "runner/record/reader.h"
 
 /* NULL: there is none. The caller calls compose_free(). */
 struct compose *run_compose_load(const struct run *run);

@@ -1,12 +1,12 @@
 #include "predict/input/live_state.h"
 
-#include "admin/broker_access.h"
-#include "admin/hidden_topics.h"
-#include "admin/node_description.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "kafka/security/client_properties.h"
-#include "predict/what_if/what_if_model.h"
+#include "model/failures/what_if_model.h"
+#include "runner/admin/broker_access.h"
+#include "runner/admin/hidden_topics.h"
+#include "runner/admin/node_description.h"
 
 enum { POLL_MS = 100 };
 

@@ -13,8 +13,8 @@
 #define PREDICT_INPUT_LIVE_STATE_H
 
 #include "base/err.h"
+#include "model/failures/cluster_state.h"
 #include "model/kafka/client_config.h"
-#include "predict/cluster_state.h"
 
 /* "kafka1:9092,kafka2:9092"; `client` may be empty. Takes a few times `timeout_ms` at most. */
 int live_state_read(struct cluster_state *out, const char *servers,

@@ -8,7 +8,7 @@
 #define PREDICT_INPUT_STATED_FACTS_H
 
 #include "base/err.h"
-#include "predict/cluster_state.h"
+#include "model/failures/cluster_state.h"
 
 /* The value of --voters: "1,2,3", or "separate". */
 int stated_voters_add(struct cluster_state *s, const char *text, struct err *e);

@@ -19,7 +19,7 @@
 #define PREDICT_INPUT_TOOL_OUTPUT_H
 
 #include "base/err.h"
-#include "predict/cluster_state.h"
+#include "model/failures/cluster_state.h"
 
 enum {
 	/* bytes */

@@ -13,8 +13,8 @@
 
 #include "model/cluster/description.h"
 #include "model/cluster/topology.h"
+#include "model/failures/rules.h"
 #include "model/plan/plan.h"
-#include "predict/rules.h"
 
 enum { FORECAST_DRAWS = 64 };
 

@@ -6,7 +6,7 @@
 #include "model/cluster/quorum_report.h"
 #include "model/plan/action_schedule.h"
 #include "predict/simulation/simulation.h"
-#include "selector/condition.h"
+#include "runner/selector/condition.h"
 
 #include <string.h>
 

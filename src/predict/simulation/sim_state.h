@@ -5,10 +5,10 @@
 #include "base/rng.h"
 #include "model/cluster/description.h"
 #include "model/cluster/topology.h"
+#include "model/failures/rules.h"
 #include "model/plan/action.h"
 #include "model/plan/client_change.h"
-#include "predict/rules.h"
-#include "selector/selector.h"
+#include "runner/selector/selector.h"
 
 #include <limits.h>
 

@@ -10,7 +10,7 @@
 #ifndef PREDICT_WHAT_IF_REMEDY_H
 #define PREDICT_WHAT_IF_REMEDY_H
 
-#include "predict/what_if/stop_check.h"
+#include "model/failures/stop_check.h"
 
 struct min_isr_change {
 	const char *topic;

@@ -8,7 +8,7 @@
 #ifndef PREDICT_WHAT_IF_REPLICA_PLACEMENT_H
 #define PREDICT_WHAT_IF_REPLICA_PLACEMENT_H
 
-#include "predict/what_if/what_if_model.h"
+#include "model/failures/what_if_model.h"
 
 struct placed_broker {
 	/* index of its rack; brokers without one share an index */

@@ -4,7 +4,7 @@
 #include "base/server_list.h"
 #include "base/shell_word.h"
 #include "model/cluster/topology.h"
-#include "predict/node_names.h"
+#include "model/failures/node_names.h"
 #include "predict/simulation/forecast.h"
 
 enum { BLOCKING_SHOWN = 10, COMMANDS_SHOWN = 10, TOPICS_NAMED = 8 };

@@ -7,10 +7,10 @@
 #ifndef PREDICT_WHAT_IF_RESTART_ADVICE_H
 #define PREDICT_WHAT_IF_RESTART_ADVICE_H
 
+#include "model/failures/what_if.h"
 #include "predict/what_if/ignored_topics.h"
 #include "predict/what_if/remedy.h"
 #include "predict/what_if/restart_order.h"
-#include "predict/what_if/what_if.h"
 
 struct restart_advice {
 	/* empty unless it was asked for */

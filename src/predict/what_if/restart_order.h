@@ -11,7 +11,7 @@
 #ifndef PREDICT_WHAT_IF_RESTART_ORDER_H
 #define PREDICT_WHAT_IF_RESTART_ORDER_H
 
-#include "predict/what_if/stop_check.h"
+#include "model/failures/stop_check.h"
 
 struct restart_order {
 	struct node_loss *batches;

@@ -1,8 +1,8 @@
 /* what_if_text.c - a what-if analysis on one screen. */
 #include "base/mem.h"
 #include "model/cluster/topology.h"
+#include "model/failures/what_if.h"
 #include "predict/simulation/forecast.h"
-#include "predict/what_if/what_if.h"
 
 #include <string.h>
 

@@ -1,8 +1,8 @@
 #include "check_findings.h"
 
-#include "analyse/analyse.h"
-#include "report/json/results.h"
-#include "report/text/text_report.h"
+#include "runner/analyse/analyse.h"
+#include "runner/report/json/results.h"
+#include "runner/report/text/text_report.h"
 
 #include <jansson.h>
 

@@ -7,7 +7,7 @@
 
 #include "kit.h"
 
-#include "record/reader.h"
+#include "runner/record/reader.h"
 
 /* `way`: bit 0 strict, 1 colours, 2 a narrow terminal, 4 no text, 5 no JSON (both take time). */
 void check_findings(const struct run *run, unsigned way);

@@ -6,9 +6,9 @@
 #include "check_findings.h"
 
 #include "model/run/health.h"
-#include "record/ledger_file.h"
-#include "record/upgrade.h"
-#include "scenario/scenario.h"
+#include "runner/record/ledger_file.h"
+#include "runner/record/upgrade.h"
+#include "runner/scenario/scenario.h"
 
 static const char plan_text[] =
 	"name: fuzz\ncluster: {compose: c.yaml}\ntopics:\n  t: {partitions: 3, replication: 3, config: {min.insync.replicas: 2}}\n  u: {partitions: 1, replication: 3}\nworkloads:\n  a: {produce: t, rate: 200/s, acks: all}\n  b: {produce: t, rate: 200/s, acks: 1, value: {size: 1KiB}}\n  z: {produce: u, rate: 10/s, acks: 0}\n  c: {consume: t, group: g, members: 2}\n  w: {ask: metadata, topic: t, fresh: true}\n  x: {ask: group, topic: t}\n  y: {ask: describe}\n  q: {produce: u, records: 1000, value: {size: 64B}, phase: q}\nphases:\n  - {name: p, for: 5s, expect: [available: {plane: produce, at_least: 99%},\n     latency: {plane: consume, p50: 1s, max: 5s}, isr: {topic: t, full: true},\n     available: {plane: metadata, node: kafka1, at_least: 99%}]}\n  - name: q\n    do: [kill: {node: controller, as: x}, start: stopped]\n    for: 10s\n    expect:\n      - outage: {plane: produce, at_most: 5s, at_least: 1s}\n      - outage: {plane: consume, workload: c, partition: 1, at_most: 5s}\n      - quorum: {leader: present, within: 5s}\n      - isr: {topic: t, at_least: 2, within: 3s}\n  - name: r\n    until: {isr: full, timeout: 60s}\n    expect: [quorum: {leader: absent}, throughput: {workload: a, at_least: 9/s},\n     throughput: {workload: q, at_least: 9/s}, latency: {workload: q, p99: 1s}]\nexpect:\n  - lost: {workload: a, at_most: 0}\n  - duplicated: {workload: a, at_most: 1}\n  - reordered: {workload: b, at_most: 1}\n  - unaccounted: 0\n  - controller_changes: {at_least: 1, at_most: 3}\n  - available: {plane: consume, at_least: 50%}\n";

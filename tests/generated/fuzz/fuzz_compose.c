@@ -3,12 +3,12 @@
 
 #include "base/file.h"
 #include "base/secret.h"
+#include "base/yaml/tree.h"
+#include "compose/nodes/container_habits.h"
+#include "compose/nodes/load.h"
+#include "compose/nodes/store_addresses.h"
 #include "compose/redact.h"
 #include "compose/write.h"
-#include "nodes/container_habits.h"
-#include "nodes/load.h"
-#include "nodes/store_addresses.h"
-#include "yaml/tree.h"
 
 /* What was accepted has a name and nodes that can be told apart. */
 static void look_at(const struct compose *c)

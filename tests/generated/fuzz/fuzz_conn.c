@@ -9,9 +9,9 @@
 
 #include "kafka/protocol/wire.h"
 #include "model/run/view.h"
-#include "observe/probe.h"
-#include "record/event_json.h"
-#include "record/writer.h"
+#include "runner/observe/probe.h"
+#include "runner/record/event_json.h"
+#include "runner/record/writer.h"
 
 #include <poll.h>
 #include <sys/socket.h>

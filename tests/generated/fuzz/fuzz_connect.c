@@ -1,8 +1,8 @@
 /* The answers of Kafka Connect's REST API. */
 #include "kit.h"
 
+#include "application/connect/rest_answers.h"
 #include "base/mem.h"
-#include "connect/rest_answers.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

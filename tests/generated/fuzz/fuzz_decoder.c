@@ -4,9 +4,9 @@
  */
 #include "kit.h"
 
-#include "analyse/capture/captured_clients.h"
+#include "application/capture/decoder_parts.h"
 #include "base/file.h"
-#include "capture/decoder_parts.h"
+#include "runner/analyse/subjects/captured_clients.h"
 
 #include <unistd.h>
 

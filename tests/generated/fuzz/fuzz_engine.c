@@ -12,7 +12,7 @@
 #include "docker/loglines.h"
 #include "docker/state.h"
 #include "docker/tar.h"
-#include "observe/controller_log.h"
+#include "runner/observe/controller_log.h"
 
 #include <sys/stat.h>
 

@@ -5,14 +5,14 @@
 #include "kit.h"
 
 #include "base/log.h"
-#include "cluster/fence_case.h"
-#include "fault/journal.h"
-#include "fault/journal_file.h"
-#include "fault/net_script.h"
-#include "fault/override_layer.h"
-#include "fault/undo.h"
-#include "selector/condition.h"
-#include "selector/selector.h"
+#include "runner/cluster/fence_case.h"
+#include "runner/fault/journal.h"
+#include "runner/fault/journal_file.h"
+#include "runner/fault/net_script.h"
+#include "runner/fault/override_layer.h"
+#include "runner/fault/undo.h"
+#include "runner/selector/condition.h"
+#include "runner/selector/selector.h"
 
 /* ---- a cluster in which most selectors pick something ---- */
 

@@ -7,8 +7,8 @@
 #include "base/file.h"
 #include "base/secret.h"
 #include "cli/open/hosts.h"
-#include "fault/saved_command.h"
-#include "scenario/scenario.h"
+#include "runner/fault/saved_command.h"
+#include "runner/scenario/scenario.h"
 
 static bool same_text(const char *a, const char *b)
 {

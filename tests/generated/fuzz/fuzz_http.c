@@ -4,8 +4,6 @@
  */
 #include "replies.h"
 
-#include "cluster/docker_cluster.h"
-#include "cluster/project.h"
 #include "docker/containers.h"
 #include "docker/directories.h"
 #include "docker/exec.h"
@@ -13,6 +11,8 @@
 #include "docker/processes.h"
 #include "docker/streams.h"
 #include "docker/volumes.h"
+#include "runner/cluster/docker_cluster.h"
+#include "runner/cluster/project.h"
 
 #define LABEL "io.kchaos.project=fuzz"
 

@@ -4,8 +4,8 @@
  */
 #include "kit.h"
 
-#include "capture/tcp.h"
-#include "capture/tcpdump.h"
+#include "application/capture/tcp.h"
+#include "application/capture/tcpdump.h"
 
 struct followed {
 	bool has_place[2], is_finished[2];

@@ -4,12 +4,12 @@
  */
 #include "kit.h"
 
-#include "record/description_json.h"
-#include "record/event_json.h"
-#include "record/header_json.h"
-#include "record/ledger_file.h"
-#include "record/writer.h"
-#include "report/sections/cluster_tables.h"
+#include "runner/record/description_json.h"
+#include "runner/record/event_json.h"
+#include "runner/record/header_json.h"
+#include "runner/record/ledger_file.h"
+#include "runner/record/writer.h"
+#include "runner/report/sections/cluster_tables.h"
 
 /* What was accepted is written the same way as what that reads back as. */
 static void event(const char *line, size_t n)

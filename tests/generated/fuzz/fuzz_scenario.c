@@ -2,8 +2,8 @@
 #include "kit.h"
 
 #include "base/secret.h"
-#include "record/header_json.h"
-#include "scenario/scenario.h"
+#include "runner/record/header_json.h"
+#include "runner/scenario/scenario.h"
 
 static void look_at(const struct scenario *s)
 {

@@ -5,10 +5,10 @@
 #include "kit.h"
 
 #include "base/utf8.h"
+#include "model/failures/node_names.h"
+#include "model/failures/what_if.h"
 #include "predict/input/tool_output.h"
-#include "predict/node_names.h"
-#include "predict/what_if/what_if.h"
-#include "report/forecast/what_if_json.h"
+#include "predict/report/what_if_json.h"
 
 #include <string.h>
 

@@ -6,7 +6,6 @@
  */
 #include "kit.h"
 
-#include "analyse/application/program_output.h"
 #include "base/clock.h"
 #include "base/format.h"
 #include "base/mem.h"
@@ -14,24 +13,25 @@
 #include "base/secret.h"
 #include "base/server_list.h"
 #include "base/str.h"
-#include "cluster/docker_cluster.h"
 #include "compose/build.h"
 #include "compose/dotenv.h"
+#include "compose/nodes/listeners.h"
+#include "compose/nodes/settings.h"
 #include "compose/port_variables.h"
 #include "compose/service.h"
 #include "compose/values.h"
 #include "compose/words.h"
 #include "docker/dockerignore.h"
 #include "docker/json.h"
-#include "load/drivers/value.h"
 #include "model/kafka/client_config.h"
 #include "model/kafka/log_cause.h"
 #include "model/plan/assigned_ids.h"
 #include "model/plan/request_id.h"
 #include "model/run/ledger.h"
-#include "nodes/listeners.h"
-#include "nodes/settings.h"
-#include "scenario/script_source.h"
+#include "runner/analyse/programs/program_output.h"
+#include "runner/cluster/docker_cluster.h"
+#include "runner/load/drivers/value.h"
+#include "runner/scenario/script_source.h"
 
 typedef void words_fn(const char *text, size_t n);
 typedef bool number_fn(const char *text, int64_t *out);

@@ -1,6 +1,6 @@
 #include "base/strbuf.h"
-#include "yaml/fields.h"
-#include "yaml/interpolate.h"
+#include "base/yaml/fields.h"
+#include "base/yaml/interpolate.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -1,6 +1,6 @@
 #!/bin/bash
 # A program that duplicates records passes a scenario that accepts this finding.
-# Covers: src/scenario/accept
+# Covers: src/runner/scenario/accept
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # What the users of an application notice, and why: its container is killed, it fails by itself, and Kafka behind it
 # is away. The application is the service `orders` of compose/service-3.yaml, and a command of this machine.
-# Covers: src/load/drivers/request_http src/load/drivers/request_command src/load/drivers/request_service
+# Covers: src/runner/load/drivers/request_http src/runner/load/drivers/request_command src/runner/load/drivers/request_service
 # Covers: src/docker/web_client src/docker/local_network
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -1,8 +1,8 @@
 #!/bin/bash
 # The faults of an application, as its clients see them: refused writes, databases, restarts, and lost responses on a
 # kernel that cannot destroy sockets.
-# Covers: src/fault/refuse_writes src/fault/fail_database src/fault/restart_application src/fault/net_reset src/admin/group_eviction
-# Covers: src/stores/ src/docker/exec
+# Covers: src/runner/fault/refuse_writes src/application/fault/fail_database src/application/fault/restart_application src/runner/fault/net_reset src/runner/admin/group_eviction
+# Covers: src/application/stores/ src/docker/exec
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

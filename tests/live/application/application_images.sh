@@ -1,8 +1,8 @@
 #!/bin/bash
 # The only broker has its settings in the ENV of its image, COMPOSE_FILE names files of a folder below, and a missing
 # image is pulled only for a service that is needed. The pull needs Debian's docker-registry, which listens on 127.0.0.1.
-# Covers: src/cluster/docker_up_images src/nodes/image_settings
-# Covers: src/cluster/docker_image src/cluster/docker_requirements src/docker/images src/docker/image_steps src/docker/registry_login
+# Covers: src/runner/cluster/docker_up_images src/compose/nodes/image_settings
+# Covers: src/runner/cluster/docker_image src/runner/cluster/docker_requirements src/docker/images src/docker/image_steps src/docker/registry_login
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # An application starts as with `docker compose up`: builds, replicas, profiles, several files. What cannot start is
 # named beside the verdict. The only broker has its settings in a Dockerfile and advertises no host.
-# Covers: src/cluster/docker_build src/cluster/docker_start src/docker/build_context src/compose/build
+# Covers: src/runner/cluster/docker_build src/runner/cluster/docker_start src/docker/build_context src/compose/build
 # Covers: src/docker/dockerignore src/docker/image_build
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Services that cannot work: a Dockerfile that the builder would spoil, a dependency that keeps crashing, and one that
 # needs what the replaced broker served.
-# Covers: src/cluster/docker_build src/cluster/docker_depends src/nodes/replace_check
+# Covers: src/runner/cluster/docker_build src/runner/cluster/docker_depends src/compose/nodes/replace_check
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # The capture's containers: they see a service from its first connection on, follow a broker that starts
 # again, and are never left behind. What they miss is recorded.
-# Covers: src/capture/tcpdump src/cluster/sidecar src/run/run_capture
+# Covers: src/application/capture/tcpdump src/runner/cluster/sidecar src/application/run/run_capture
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

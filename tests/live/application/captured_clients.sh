@@ -1,7 +1,7 @@
 #!/bin/bash
 # The capture's counts against the truth: clients of four libraries list what was acknowledged to them, and
 # another client lists what the topics have after lost responses and the death of a leader that was cut off.
-# Covers: src/capture/
+# Covers: src/application/capture/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

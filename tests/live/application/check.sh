@@ -1,7 +1,7 @@
 #!/bin/bash
 # A scenario of an earlier `kchaos check`, on seven programs in four client libraries (tests/data/applications/planted). With their bugs, each bug
 # is found and named; without, they pass. Either way the counts are those that the programs keep themselves.
-# Covers: src/run/client_waits
+# Covers: src/application/run/client_waits
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

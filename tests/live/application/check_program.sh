@@ -1,6 +1,6 @@
 #!/bin/bash
 # `kchaos check -- COMMAND` in a folder without a Compose file: a program that knows one broker (--try-bootstrap), and one without traffic.
-# Covers: src/cli/commands/cmd_check src/load/drivers/program
+# Covers: src/application/cli/cmd_check src/runner/load/drivers/program
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

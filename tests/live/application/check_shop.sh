@@ -1,8 +1,8 @@
 #!/bin/bash
 # `kchaos check` names the three bugs of the shipped shop, and passes it after the changes that it advises.
 # BUGS_RUN and CORRECT_RUN name other kept runs for a replay.
-# Covers: src/cli/commands/cmd_check src/cli/output/check_text compose/shop/
-# Covers: src/cli/open/check_project src/cli/open/project_folder
+# Covers: src/application/cli/cmd_check src/application/cli/check_text compose/shop/
+# Covers: src/application/cli/check_project src/cli/open/project_folder
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # `kchaos check` on compose/connect: real Kafka Connect, with Debezium on PostgreSQL and a sink. CASES chooses some.
-# Covers: src/connect/ src/run/run_connect src/analyse/application/connectors compose/connect/
+# Covers: src/application/connect/ src/application/run/run_connect src/application/analyse/clients/connectors compose/connect/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # The advice in the words of a library cures: a program of each library has the problems, and has none after it has
 # followed the advice. LIBRARIES_UNDER_TEST and VARIANTS choose some. Needs Maven, a JDK and Go.
-# Covers: src/advice/libraries tests/data/applications/cures/
+# Covers: src/runner/advice/libraries tests/data/applications/cures/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Five readers are deployed again. Only the one that drops its work on SIGTERM fails; their logs are the truth.
-# Covers: src/fault/deploy src/fault/application_parts src/cluster/second_instance tests/data/applications/deployment/
+# Covers: src/application/fault/deploy src/application/fault/application_parts src/application/fault/second_instance tests/data/applications/deployment/
 # Covers: src/cli/commands/cmd_history
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Without --arrives, `kchaos check` finds the path of usual designs, passes the correct ones, and names each bug at its hop.
 # DESIGNS chooses some. Needs Maven and a JDK.
-# Covers: src/arrival/ src/run/run_path src/analyse/application/id_ tests/data/applications/designs/
+# Covers: src/application/arrival/ src/application/run/run_path src/application/analyse/ids/id_ tests/data/applications/designs/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

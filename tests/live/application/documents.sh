@@ -1,7 +1,7 @@
 #!/bin/bash
 # Ids are found in MongoDB, by both of its shells, and in Redis. What vanishes by design is named, and not judged.
 # The worker's log is the truth. CASES chooses some.
-# Covers: src/stores/ src/arrival/table_writes src/run/run_tables tests/data/applications/documents/
+# Covers: src/application/stores/ src/application/arrival/table_writes src/application/run/run_tables tests/data/applications/documents/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

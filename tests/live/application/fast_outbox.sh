@@ -1,6 +1,6 @@
 #!/bin/bash
 # An outbox whose rows last for milliseconds is found, in PostgreSQL, in MariaDB, and by both shells of MongoDB. STORES chooses some.
-# Covers: src/stores/ src/arrival/places src/arrival/path_order tests/data/applications/outbox/
+# Covers: src/application/stores/ src/application/arrival/places src/application/arrival/path_order tests/data/applications/outbox/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

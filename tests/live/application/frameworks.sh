@@ -1,7 +1,7 @@
 #!/bin/bash
 # `kchaos check` on five applications that keep the defaults of their frameworks: each bug is named, and each correct
 # version passes. APPS and VARIANTS choose some. Needs Maven, a JDK and Go.
-# Covers: src/cli/commands/cmd_check src/cli/output/check_text tests/data/applications/frameworks/
+# Covers: src/application/cli/cmd_check src/application/cli/check_text tests/data/applications/frameworks/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

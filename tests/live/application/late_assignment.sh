@@ -1,6 +1,6 @@
 #!/bin/bash
 # A group that has a member, but gets its partition long after the fault or never, does not pass as one without a stall.
-# Covers: src/analyse/application/unassigned
+# Covers: src/runner/analyse/programs/unassigned
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Lost responses under TLS, on a listener that replication shares: a producer without idempotence stores
 # duplicates, an idempotent one none, and the reports name the cause.
-# Covers: src/fault/net_script
+# Covers: src/runner/fault/net_script
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # The capture reads Produce 0 to 2, Fetch 0 to 3 and SaslHandshake 0, and finds their records in the logs of Kafka 3.
-# Covers: src/capture/decoder_
+# Covers: src/application/capture/decoder_
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # own_steps.sh [CASE...] : an API behind a token, and a sender of Avro with a registry, under faults.
 # The logs of the services are the truth.
-# Covers: src/run/user_setup src/load/drivers/request_pipe tests/data/applications/steps/
+# Covers: src/runner/run/user_setup src/runner/load/drivers/request_pipe tests/data/applications/steps/
 # shellcheck disable=SC2317 # cases are called by name
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

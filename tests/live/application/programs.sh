@@ -1,6 +1,6 @@
 #!/bin/bash
 # Programs and a service of the user as the only workloads, and their groups and topic as the brokers report them.
-# Covers: src/load/drivers/program src/run/run_programs src/observe/offset_
+# Covers: src/runner/load/drivers/program src/runner/run/run_programs src/runner/observe/offset_
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

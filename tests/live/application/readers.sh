@@ -1,6 +1,6 @@
 #!/bin/bash
 # Readers that keep no id of a request are judged by their logs, or by the event ids of headers. CASES chooses some.
-# Covers: src/arrival/stage_log src/arrival/path_logs src/model/plan/id_aliases tests/data/applications/readers/
+# Covers: src/application/arrival/stage_log src/application/arrival/path_logs src/model/plan/id_aliases tests/data/applications/readers/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

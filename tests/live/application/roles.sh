@@ -1,7 +1,7 @@
 #!/bin/bash
 # `kchaos check` passes a correct application on three combined nodes of its own Compose file, wherever the coordinator of its
 # group is: on the active controller (PLACES=0), or on one of the two nodes after it (1, 2).
-# Covers: src/cli/output/check_phases src/selector/select_nodes
+# Covers: src/application/cli/check_phases src/runner/selector/select_nodes
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # --program with scripts that name their own ports, miss the cluster, start late, or come back late or never.
-# Covers: src/run/program_reach src/run/program_wait src/run/environment src/cli/open/program_addresses
+# Covers: src/runner/run/program_reach src/runner/run/program_wait src/runner/run/environment src/cli/open/program_addresses
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Two share groups read what kchaos writes, and one of them hangs: the watch and the capture against their own output.
-# Covers: src/observe/offset_ src/kafka/protocol/api_group_state src/capture/decoder_share src/capture/decoder_fetch
+# Covers: src/runner/observe/offset_ src/kafka/protocol/api_group_state src/application/capture/decoder_share src/application/capture/decoder_fetch
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

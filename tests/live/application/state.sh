@@ -1,7 +1,7 @@
 #!/bin/bash
 # `kchaos check` judges order, a replay and an invariant, on a bank whose parts are correct or have one bug. CASES chooses some.
-# Covers: src/fault/replay src/fault/backlog_kill src/fault/reading_parts src/fault/store_contents src/admin/offset_client
-# Covers: src/run/invariants src/run/request_pause src/run/fit_relay src/analyse/application/id_order tests/data/applications/bank/
+# Covers: src/application/fault/replay src/application/fault/backlog_kill src/application/fault/reading_parts src/application/fault/store_contents src/runner/admin/offset_client
+# Covers: src/application/run/invariants src/application/run/request_pause src/application/run/fit_relay src/application/analyse/ids/id_order tests/data/applications/bank/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

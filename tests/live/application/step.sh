@@ -1,7 +1,7 @@
 #!/bin/bash
 # --step: the waiting lengthens an outage, is marked, and does not count against its limit. With --program, a script
 # that ends runs again, and one that buffers its output is quoted in time.
-# Covers: src/run/user_wait src/cli/open/step_option src/load/drivers/program_process
+# Covers: src/runner/run/user_wait src/cli/open/step_option src/runner/load/drivers/program_process
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

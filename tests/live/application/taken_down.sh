@@ -1,6 +1,6 @@
 #!/bin/bash
 # The time in which kchaos keeps a reader down does not count against it, but a reader that stays silent afterwards fails.
-# Covers: src/analyse/application/client_absences
+# Covers: src/application/analyse/clients/client_absences
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

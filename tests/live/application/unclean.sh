@@ -1,7 +1,7 @@
 #!/bin/bash
 # A program's topic loses records in an unclean election, and no capture or id shows it. The truth is the program's own:
 # the offsets that were acknowledged twice.
-# Covers: src/run/run_user_data src/health/followed_topics
+# Covers: src/external/run/run_user_data src/external/health/followed_topics
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # `kchaos check` fails released client versions with a published failover bug, and passes the versions with the fix.
 # The programs of PAIRS run side by side; at most one may have transactions. VARIANTS chooses broken or fixed.
-# Covers: src/cli/output/check_phases src/analyse/application/application_failover tests/data/applications/versions/
+# Covers: src/application/cli/check_phases src/application/analyse/clients/application_failover tests/data/applications/versions/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

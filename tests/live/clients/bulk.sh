@@ -1,7 +1,7 @@
 #!/bin/bash
 # A bulk workload on a real cluster, through the crash of a node: each record has its outcome, none that was
 # acknowledged is lost, and what the brokers say lies in the topic is what was read back.
-# Covers: src/load/drivers/perf_producer src/load/drivers/slots src/load/drivers/delivery_outcomes src/load/readback_bitmap
+# Covers: src/runner/load/drivers/perf_producer src/runner/load/drivers/slots src/runner/load/drivers/delivery_outcomes src/runner/load/readback_bitmap
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Settings of clients take effect on a real cluster: auto.offset.reset, partitioner, acks -1, bootstrap servers,
 # transactions that are aborted on purpose, and latency from sending to receiving.
-# Covers: src/kafka/client/conf src/load/drivers/librdkafka_
+# Covers: src/kafka/client/conf src/runner/load/drivers/librdkafka_
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Clients that fail themselves: killed, stopped, paused and started again, with each kind of consumer group.
-# Covers: src/fault/clients src/load/client_switch src/load/drivers/librdkafka_consumer
+# Covers: src/runner/fault/clients src/runner/load/client_switch src/runner/load/drivers/librdkafka_consumer
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Workloads on a topic that exists in an adopted cluster: its history is not read, records of others do not disturb, and
 # the topic and the user's group stay. A missing topic, a compacted one and a group that is in use are refused.
-# Covers: src/run/workload_setup src/load/prepare
+# Covers: src/runner/run/workload_setup src/runner/load/prepare
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Kafka's Java client as a workload: it is measured like librdkafka, beside it, and its container is none of the cluster's.
 # Its clients can be killed and started again.
-# Covers: src/load/drivers/java_
+# Covers: src/runner/load/drivers/java_
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

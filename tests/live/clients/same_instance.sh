@@ -1,7 +1,7 @@
 #!/bin/bash
 # Two workloads share a group and a group.instance.id. The fenced one does not read on while its successor hangs, and the
 # successor has not skipped what the first had read.
-# Covers: src/load/drivers/librdkafka_consumer src/analyse/common/records
+# Covers: src/runner/load/drivers/librdkafka_consumer src/runner/analyse/common/records
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

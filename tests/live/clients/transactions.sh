@@ -2,7 +2,7 @@
 # Transactions on real clusters: aborted ones are counted and unseen, and a fenced producer is replaced. A record of an
 # aborted transaction that somebody writes again outside of any is found, and so are transactions of which one
 # partition lost its part. Commits that wait for a dead coordinator are an outage with that reason.
-# Covers: src/load/drivers/transaction src/load/drivers/copy_source
+# Covers: src/runner/load/drivers/transaction src/runner/load/drivers/copy_source
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

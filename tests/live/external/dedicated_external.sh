@@ -1,7 +1,7 @@
 #!/bin/bash
 # Dedicated controllers, which kchaos sees only through brokers. The commands happen to use Docker.
-# Covers: src/external/discovery src/observe/quorum_relay
-# Covers: src/cli/open/external
+# Covers: src/external/cluster/discovery src/runner/observe/quorum_relay
+# Covers: src/external/cli/external
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

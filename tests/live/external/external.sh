@@ -1,7 +1,7 @@
 #!/bin/bash
 # Shipped scenarios on three processes without Docker give the results that they have on containers.
-# Covers: src/external/ src/observe/quorum_relay src/scenario/external
-# Covers: src/cli/open/external
+# Covers: src/external/cluster/ src/runner/observe/quorum_relay src/runner/scenario/external
+# Covers: src/external/cli/external
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

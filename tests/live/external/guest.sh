@@ -1,6 +1,6 @@
 #!/bin/bash
 # A user with only the ACLs of the guide: each missing one is named, a loss is counted exactly, and tokens are renewed.
-# Covers: src/external/ src/cli/open/external src/kafka/oauth/renewal
+# Covers: src/external/cluster/ src/external/cli/external src/kafka/oauth/renewal
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

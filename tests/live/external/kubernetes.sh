@@ -1,7 +1,7 @@
 #!/bin/bash
 # A StatefulSet on a real Kubernetes: a careful roll passes and a careless one fails; the commands of `init` kill the
 # controller; kchaos runs there as a Job.
-# Covers: src/external/ src/fixtures/kubernetes/ tests/live/external/kubernetes
+# Covers: src/external/cluster/ src/fixtures/kubernetes/ tests/live/external/kubernetes
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # `kchaos watch` around harmful and harmless maintenances, with an independent client (truth/) beside it.
 # CASES="a b" or CASES=a,b selects cases; otherwise all run, in this order. Their steps are those of maintain.sh.
-# Covers: src/admin/group_commit src/health src/run/run_health src/cli/commands/cmd_watch src/fault/maintenance
+# Covers: src/runner/admin/group_commit src/external/health src/external/run/run_health src/external/cli/cmd_watch src/runner/fault/maintenance
 # Covers: tests/live/external/maint tests/live/external/truth/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

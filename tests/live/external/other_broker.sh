@@ -1,7 +1,7 @@
 #!/bin/bash
 # `watch` on another implementation of the protocol: with old API versions, a policy for topics, and refused commits.
 # PARTS chooses some, with commas.
-# Covers: src/external/ src/kafka/protocol/ tests/support/other_broker/ tests/live/external/other_broker
+# Covers: src/external/cluster/ src/kafka/protocol/ tests/support/other_broker/ tests/live/external/other_broker
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # A stopped node runs again and the topic is gone, also if a command fails, kchaos is killed, or the credentials vanish.
-# Covers: src/external/external src/external/saved src/external/stop_marks src/cli/open/external
+# Covers: src/external/cluster/external src/external/cluster/saved src/external/cluster/stop_marks src/external/cli/external
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

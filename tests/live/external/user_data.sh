@@ -1,7 +1,7 @@
 #!/bin/bash
 # What `kchaos watch` says about the user's own topics and groups. The truth is what the user's clients saw (truth/shop.go).
 # CASES="a b" or CASES=a,b selects cases; otherwise all run, in this order. Their steps are those of maintain.sh.
-# Covers: src/health src/model/run/user_data src/run/run_user_data src/analyse/user_data
+# Covers: src/external/health src/model/run/user_data src/external/run/run_user_data src/runner/analyse/subjects
 # Covers: tests/live/external/maint tests/live/external/truth/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

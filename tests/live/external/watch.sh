@@ -1,7 +1,7 @@
 #!/bin/bash
 # `kchaos watch` on three processes: brokers that move, join and leave, a failing command, Ctrl-C, and a
 # cluster that deletes no topics.
-# Covers: src/cli/commands/cmd_watch src/fault/maintenance src/model/cluster/address_book
+# Covers: src/external/cli/cmd_watch src/runner/fault/maintenance src/model/cluster/address_book
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # A cluster that others started is adopted: found, used, hurt, and given back exactly as it was, also after a
 # SIGKILL, with or without a watchdog.
-# Covers: src/run/adopt src/cluster/attach src/cluster/docker_adopted src/fault/heal
+# Covers: src/runner/run/adopt src/runner/cluster/attach src/runner/cluster/docker_adopted src/runner/fault/heal
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

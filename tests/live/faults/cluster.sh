@@ -1,8 +1,8 @@
 #!/bin/bash
 # The actions on the cluster as a whole, each seen by others than kchaos: Kafka's own tools, kcat, the
 # files that commands touch.
-# Covers: src/fault/configure src/fault/move src/fault/elect src/fault/burst src/fault/command src/admin/admin_
-# Covers: src/fault/host src/fault/override_layer src/fault/saved_command
+# Covers: src/runner/fault/configure src/runner/fault/move src/runner/fault/elect src/runner/fault/burst src/runner/fault/command src/runner/admin/admin_
+# Covers: src/runner/fault/host src/runner/fault/override_layer src/runner/fault/saved_command
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

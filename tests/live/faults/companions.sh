@@ -1,7 +1,7 @@
 #!/bin/bash
 # A companion (no Kafka node: here a shell that sleeps) is hurt when a scenario names it, and put back: looked
 # at with the engine's own tool. Nobody else notices, and no group picks it.
-# Covers: src/fault/stop src/fault/action src/fault/limits src/fault/disconnect src/cli/commands/cmd_logs
+# Covers: src/runner/fault/stop src/runner/fault/action src/runner/fault/limits src/runner/fault/disconnect src/cli/commands/cmd_logs
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

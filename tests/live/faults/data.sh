@@ -1,7 +1,7 @@
 #!/bin/bash
 # Log directories on no volume: several of them, of a dedicated controller, and such that only the node knows.
 # data.sh [disks|hidden]...
-# Covers: src/fault/power_cut src/fault/node_data src/cluster/docker_data src/cluster/docker_recreate
+# Covers: src/runner/fault/power_cut src/runner/fault/node_data src/runner/cluster/docker_data src/runner/cluster/docker_recreate
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # A partition of one listener works on a cluster whose nodes have different listeners.
-# Covers: src/fault/net.c
+# Covers: src/runner/fault/net.c
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # The disk and resource families on a real cluster, each effect looked at by other means than kchaos:
 # df, the kernel's mounts and cgroup files, the bytes on the volume, the engine's inspect.
-# Covers: src/fault/limits src/fault/disk src/fault/fill_disk src/fault/read_only src/fault/corrupt src/fault/wipe_disk
+# Covers: src/runner/fault/limits src/runner/fault/disk src/runner/fault/fill_disk src/runner/fault/read_only src/runner/fault/corrupt src/runner/fault/wipe_disk
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

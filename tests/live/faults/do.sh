@@ -1,8 +1,8 @@
 #!/bin/bash
 # `kchaos do` on a cluster of `kchaos up --rm`, as Docker and Kafka's tools see it.
 # PARTS: usual (nodes, durations, refusals, the end of --rm), others (each other kind of action).
-# Covers: src/cli/commands/cmd_do src/cli/commands/cmd_up src/run/single_action src/cli/process/revert_timer src/cli/open/action_arguments src/admin/topic_transactions
-# Covers: src/cli/open/project. src/cli/open/running_cluster src/cli/open/node src/cluster/container_service src/fault/note
+# Covers: src/cli/commands/cmd_do src/cli/commands/cmd_up src/runner/run/single_action src/cli/process/revert_timer src/cli/open/action_arguments src/runner/admin/topic_transactions
+# Covers: src/cli/open/project. src/cli/open/running_cluster src/cli/open/node src/runner/cluster/container_service src/runner/fault/note
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # The engine builds the helper image when a fault needs it. So that no network is needed, the base is a copy of the
 # helper image in which iptables is hidden, with an apt-get that brings it back, fails or hangs.
-# Covers: src/cluster/helper_ compose/image/helper
+# Covers: src/runner/cluster/helper_ compose/image/helper
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

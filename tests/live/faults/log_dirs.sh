@@ -1,6 +1,6 @@
 #!/bin/bash
 # slow-disk and fail-log-dir on a real cluster, seen by the clients and in the broker's own log.
-# Covers: src/fault/slow_disk src/fault/fail_log_dir
+# Covers: src/runner/fault/slow_disk src/runner/fault/fail_log_dir
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,8 +1,8 @@
 #!/bin/bash
 # Faults in a node's network, looked at from outside: the kernel's own rules and counters, probes from
 # inside the nodes' namespaces, the engine's inspect. Needs root, as nsenter does.
-# Covers: src/fault/net src/fault/packets src/fault/disconnect src/cluster/docker_disconnect
-# Covers: src/cluster/addresses src/cluster/docker_ip_reservation
+# Covers: src/runner/fault/net src/runner/fault/packets src/runner/fault/disconnect src/runner/cluster/docker_disconnect
+# Covers: src/runner/cluster/addresses src/runner/cluster/docker_ip_reservation
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

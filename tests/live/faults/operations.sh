@@ -1,6 +1,6 @@
 #!/bin/bash
 # Voters are removed and added, partitions added, and moves begun without waiting.
-# Covers: src/fault/voters src/fault/add_partitions src/fault/move src/admin/admin_ compose/dynamic-3.yaml
+# Covers: src/runner/fault/voters src/runner/fault/add_partitions src/runner/fault/move src/runner/admin/admin_ compose/dynamic-3.yaml
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

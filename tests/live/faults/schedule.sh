@@ -1,7 +1,7 @@
 #!/bin/bash
 # Faults that last, crash loops, repetitions and rolling restarts, as the engine itself saw them.
-# Covers: src/fault/crash_loop src/fault/repeat src/fault/restart src/run/undo_timers src/model/plan/action_schedule
-# Covers: src/fault/chain
+# Covers: src/runner/fault/crash_loop src/runner/fault/repeat src/runner/fault/restart src/runner/run/undo_timers src/model/plan/action_schedule
+# Covers: src/runner/fault/chain
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # The clock of one host is wrong, drifts, or jumps. Its engine is spoken to through skew.py, its own socket tells what was: its
 # times are corrected, what they are unsure by is in the bars, and where that is too much nothing is judged by them.
-# Covers: src/docker/engineclock src/observe/host_heartbeat
+# Covers: src/docker/engineclock src/runner/observe/host_heartbeat
 set -uo pipefail
 # shellcheck source=tests/live/hosts/lib.sh
 . "$(dirname "$0")/lib.sh"

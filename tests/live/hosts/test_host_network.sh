@@ -1,7 +1,7 @@
 #!/bin/bash
 # Without an overlay the nodes live in their hosts' own network: up, status, a rack's outage, and faults that would hit the
 # host itself are refused.
-# Covers: src/nodes/host_network
+# Covers: src/compose/nodes/host_network
 set -uo pipefail
 # shellcheck source=tests/live/hosts/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # What would not work on several hosts is refused before anything starts, with the host, the cause and what to do.
-# Covers: src/cluster/docker_connectivity src/nodes/placing
+# Covers: src/runner/cluster/docker_connectivity src/compose/nodes/placing
 set -uo pipefail
 # shellcheck source=tests/live/hosts/lib.sh
 . "$(dirname "$0")/lib.sh"

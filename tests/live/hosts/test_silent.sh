@@ -1,7 +1,7 @@
 #!/bin/bash
 # A host's engine is frozen: it accepts connections and answers nothing. Its nodes are unknown and go on; other hosts do not
 # wait for it; what is to be undone there is waited for, told, and kept for later. PARTS names some.
-# Covers: src/cluster/engines src/observe/host_ src/fault/engine
+# Covers: src/runner/cluster/engines src/runner/observe/host_ src/runner/fault/engine
 set -uo pipefail
 # shellcheck source=tests/live/hosts/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # One of the hosts is reached by ssh: a whole run goes through it, and no ssh process stays.
-# Covers: src/docker/tunnel src/cluster/docker_hosts
+# Covers: src/docker/tunnel src/runner/cluster/docker_hosts
 set -uo pipefail
 # shellcheck source=tests/live/hosts/lib.sh
 . "$(dirname "$0")/lib.sh"

@@ -3,7 +3,7 @@
 # it was started; Ctrl-C heals; when kchaos is killed its watchdog takes the cluster down before the container ends; when the
 # container is killed, another one does. In no case anything is left. A container that goes on, as a job of CI does, has
 # the networks afterwards that it had before.
-# Covers: src/packaging/container src/cli/process/pid1 src/cluster/docker_join src/docker/own_container
+# Covers: src/packaging/container src/cli/process/pid1 src/runner/cluster/docker_join src/docker/own_container
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

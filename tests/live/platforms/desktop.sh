@@ -1,7 +1,7 @@
 #!/bin/bash
 # A Mac with Docker Desktop and Apache's image, imitated: the portable build, nodes with BusyBox, and what desktop.py says.
 # Each case runs there and as usual, and must have the same verdict and kinds of findings. CASES names some, with commas.
-# Covers: src/base/os_portable src/capture/peers src/capture/socket_owners src/docker/local_network src/fault/application_parts
+# Covers: src/base/os_portable src/application/capture/peers src/application/capture/socket_owners src/docker/local_network src/application/fault/application_parts
 # Covers: tests/data/applications/desktop/ tests/live/platforms/desktop.py
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -1,8 +1,8 @@
 #!/bin/bash
 # Each fault that depends on the kernel takes effect and is reverted in a virtual machine with Debian 13's kernel, systemd
 # and cgroup v2. FAULTS chooses: network, resources, disks, or names of actions, with commas. The checks are in guest/.
-# Covers: src/fault/net src/fault/packets src/fault/limits src/fault/slow_disk src/fault/fill_disk src/fault/read_only
-# Covers: src/fault/power_cut src/cluster/helper_container src/cluster/docker_faults
+# Covers: src/runner/fault/net src/runner/fault/packets src/runner/fault/limits src/runner/fault/slow_disk src/runner/fault/fill_disk src/runner/fault/read_only
+# Covers: src/runner/fault/power_cut src/runner/cluster/helper_container src/runner/cluster/docker_faults
 set -uo pipefail
 PATH=$PATH:/usr/sbin:/sbin
 # shellcheck source=tests/live/lib.sh

@@ -1,6 +1,6 @@
 #!/bin/bash
 # The first scenario passes on nodes whose class-data archive is broken, as it has been in Apache's image: they start slowly.
-# Covers: src/cluster/ready scenarios/minority-outage.yaml
+# Covers: src/runner/cluster/ready scenarios/minority-outage.yaml
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

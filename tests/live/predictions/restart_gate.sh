@@ -1,7 +1,7 @@
 #!/bin/bash
 # The rest of docs/guides/restarts.md on 3 controllers and 3 brokers: the remedies, the hook, the pipe from Kafka's tools, and
 # the loop while other nodes are killed.
-# Covers: src/predict/what_if/restart_ src/cli/process/what_if_wait docs/guides/restarts.md
+# Covers: src/predict/what_if/restart_ src/predict/cli/what_if_wait docs/guides/restarts.md
 # shellcheck disable=SC2317 # check calls the functions
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -1,6 +1,6 @@
 #!/bin/bash
 # The loop of docs/guides/restarts.md restarts 3 controllers and 3 brokers under load, ROUNDS times.
-# Covers: src/predict/what_if/restart_order src/cli/process/what_if_wait
+# Covers: src/predict/what_if/restart_order src/predict/cli/what_if_wait
 # shellcheck disable=SC2317 # check calls the functions
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

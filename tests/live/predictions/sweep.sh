@@ -1,7 +1,7 @@
 #!/bin/bash
 # `kchaos sweep --run`: Ctrl-C ends the current run in order, the same command continues, and what has a result is
 # not run again.
-# Covers: src/cli/process/sweep_runs src/cli/commands/cmd_sweep
+# Covers: src/predict/cli/sweep_runs src/predict/cli/cmd_sweep
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,8 +1,8 @@
 #!/bin/bash
 # `kchaos what-if` on a cluster with ACLs, by address, by project and from Kafka's tools: logins that lack a
 # right, a broker that has just crashed, the former active controller stopped, and a lost quorum.
-# Covers: src/predict/input/ src/cli/open/what_if_ src/cli/process/what_if_ src/admin/hidden_topics
-# Covers: src/cli/commands/cmd_what_if src/admin/broker_access
+# Covers: src/predict/input/ src/predict/cli/what_if_ src/predict/cli/what_if_ src/runner/admin/hidden_topics
+# Covers: src/predict/cli/cmd_what_if src/runner/admin/broker_access
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # The engine is restarted, or goes away, in the middle of a run: no pass comes of it, kchaos says what is
 # to be done, and nothing is left in the end. It is an engine of the test's own.
-# Covers: src/docker/engine src/docker/streams src/fault/heal
+# Covers: src/docker/engine src/docker/streams src/runner/fault/heal
 set -uo pipefail
 # shellcheck source=tests/live/safety/own_engine.sh
 . "$(dirname "$0")/own_engine.sh"

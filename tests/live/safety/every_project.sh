@@ -1,7 +1,7 @@
 #!/bin/bash
 # Each project of the tests, with its own mounts made writable and written into, keeps its files and its secrets:
 # after a run, and after Ctrl-C. PROJECTS names some, with commas.
-# Covers: src/cluster/own_data src/cluster/user_mounts src/base/secret
+# Covers: src/runner/cluster/own_data src/runner/cluster/user_mounts src/base/secret
 # shellcheck disable=SC2317
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -2,7 +2,7 @@
 # The long form of what the unit tests do on a cluster in memory: every action there is, with each call
 # of the engine failing or lying in turn; and SIGKILL at KILLS random moments (default 100).
 # CALLS chooses a half of the calls: even or odd.
-# Covers: src/fault/undo src/fault/journal src/fault/heal
+# Covers: src/runner/fault/undo src/runner/fault/journal src/runner/fault/heal
 set -uo pipefail
 cd "$(dirname "$0")/../../.." || exit 3
 unit=${BUILD:-build/release}/unit

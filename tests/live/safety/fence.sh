@@ -1,7 +1,7 @@
 #!/bin/bash
 # Test traffic stays inside the project. The outside is a server in a network namespace, and one on this machine.
 # PARTS, with commas: blocked, named, shared, lasting.
-# Covers: src/cluster/fence src/run/run_fence src/cluster/sidecar
+# Covers: src/runner/cluster/fence src/runner/run/run_fence src/runner/cluster/sidecar
 # shellcheck disable=SC2317
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Ctrl-C in the middle of an outage: healed, torn down, written, 130. After a SIGKILL the watchdog does
 # that; and where it was killed too, heal and down finish the work.
-# Covers: src/run/signals src/run/watchdog src/run/teardown src/cli/process/crash_recovery src/cli/commands/cmd_run
+# Covers: src/runner/run/signals src/runner/run/watchdog src/runner/run/teardown src/cli/process/crash_recovery src/cli/commands/cmd_run
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A server of the test is a database outside the project, and has a broker's port. Clients that kchaos cannot block do not start.
-# Covers: src/nodes/outside src/nodes/store_addresses src/cli/open/outside_check
+# Covers: src/compose/nodes/outside src/compose/nodes/store_addresses src/cli/open/outside_check
 # shellcheck disable=SC2016,SC2317
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -2,8 +2,8 @@
 # The user's own data: a run leaves every byte of it, and with the data in place it takes writes afterwards.
 # PARTS, with commas: guards, stored, or a `kchaos check` as MODE:SIGNAL:ACTION, which gets the signal during that
 # action; MODE alone runs to its end.
-# Covers: src/cluster/own_data src/cluster/storage src/fault/stored src/nodes/data_store
-# Covers: src/fault/poison src/admin/write_record
+# Covers: src/runner/cluster/own_data src/runner/cluster/storage src/runner/fault/stored src/compose/nodes/data_store
+# Covers: src/application/fault/poison src/runner/admin/write_record
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # MySQL's data from a disk that ignores letter case is left out, other data is copied, and no original changes.
-# Covers: src/cluster/own_data_copy src/cluster/own_data_fill
+# Covers: src/runner/cluster/own_data_copy src/runner/cluster/own_data_fill
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Ctrl-C in each phase of a real run, twice as well; SIGKILL with --keep; a run directory on a disk that
 # becomes full: exit codes, nothing left, and no pass without a complete verification.
-# Covers: src/run/signals src/run/teardown src/run/setup src/fault/journal
+# Covers: src/runner/run/signals src/runner/run/teardown src/runner/run/setup src/runner/fault/journal
 set -uo pipefail
 # shellcheck source=tests/live/safety/lib.sh
 . "$(dirname "$0")/lib.sh"

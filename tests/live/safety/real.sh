@@ -2,7 +2,7 @@
 # A real run killed (SIGKILL) at KILLS (30) times TIMES (1) random moments: each time the watchdog must have
 # everything gone within a minute, and the run directory must be readable and inconclusive. SEED
 # chooses the moments again.
-# Covers: src/run/watchdog src/cli/process/crash_recovery
+# Covers: src/runner/run/watchdog src/cli/process/crash_recovery
 set -uo pipefail
 # shellcheck source=tests/live/safety/lib.sh
 . "$(dirname "$0")/lib.sh"

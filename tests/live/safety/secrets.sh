@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A marker stands in every place that takes text, and is searched for in every output.
-# Covers: src/base/secret src/base/harmless src/record/ src/scenario/secret src/compose/mounted_secrets
+# Covers: src/base/secret src/base/harmless src/runner/record/ src/runner/scenario/secret src/compose/mounted_secrets
 # shellcheck disable=SC2016,SC2317
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -1,6 +1,6 @@
 #!/bin/bash
 # `timeout -s INT` signals kchaos and then its whole group. That is one Ctrl-C, for a run and for a series.
-# Covers: src/run/signals src/cli/process/series_runner
+# Covers: src/runner/run/signals src/cli/process/series_runner
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Two projects side by side do not see each other: two runs at the same time, one of which freezes its
 # nodes, end with their own verdicts; and what is taken down is only what was named.
-# Covers: src/cluster/project src/cluster/labels src/compose/port_reservation
+# Covers: src/runner/cluster/project src/runner/cluster/labels src/compose/port_reservation
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

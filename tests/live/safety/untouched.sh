@@ -1,7 +1,7 @@
 #!/bin/bash
 # With default settings, no file of a project changes, no server outside it gets a request, and no secret is in any output.
 # PARTS, with commas: blocked, interrupted, whole, fixture, shop.
-# Covers: src/cluster/own_data src/cluster/user_mounts src/cluster/fence src/base/secret src/cli/commands/cmd_up
+# Covers: src/runner/cluster/own_data src/runner/cluster/user_mounts src/runner/cluster/fence src/base/secret src/cli/commands/cmd_up
 # shellcheck disable=SC2317
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Two users of one engine, and another machine: a cluster on which a run is under way is neither removed nor healed
 # by others, and who removes it with --force ends the run. On an engine of the test's own.
-# Covers: src/cluster/docker_lock
+# Covers: src/runner/cluster/docker_lock
 set -uo pipefail
 # shellcheck source=tests/live/safety/own_engine.sh
 . "$(dirname "$0")/own_engine.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Beside busy programs, two for each CPU, the shipped minority-outage passes, TIMES of TIMES (default 1), without
 # --retry. The machine excuses neither a failover that waits for Kafka's session timeout nor the planted CLUSTERS.
-# Covers: src/cluster/cpu_priority src/observe/cpu_use src/observe/thread_waits src/observe/instrument
+# Covers: src/runner/cluster/cpu_priority src/runner/observe/cpu_use src/runner/observe/thread_waits src/runner/observe/instrument
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # `homework` and `minority-outage` give true answers on clusters as people build them. CLUSTERS names files of course/,
 # and SCENARIOS the scenarios, with commas.
-# Covers: src/run/failover_wait tests/live/scenarios/course/
+# Covers: src/runner/run/failover_wait tests/live/scenarios/course/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

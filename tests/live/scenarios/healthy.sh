@@ -1,6 +1,6 @@
 #!/bin/bash
 # The four usual scenarios pass on healthy clusters of each shape, TIMES times of TIMES (default 1), without --retry.
-# Covers: src/run/phases src/model/run/view_answers src/model/plan/action_schedule
+# Covers: src/runner/run/phases src/model/run/view_answers src/model/plan/action_schedule
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

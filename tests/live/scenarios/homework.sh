@@ -1,7 +1,7 @@
 #!/bin/bash
 # `kchaos run homework` with a student's Compose file and scripts. CLUSTERS names shipped clusters, with commas;
 # SCRIPTS=confluent_ takes the other pair of scripts. On combined-4, __consumer_offsets has one replica.
-# Covers: src/help/template_homework src/cli/open/program_option src/report/document/answer_programs
+# Covers: src/cli/help/template_homework src/cli/open/program_option src/runner/report/document/answer_programs
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # The shipped minority-outage fails on each cluster with a planted mistake and names it, whichever node the seed picks.
 # It passes on sound clusters. CLUSTERS names some of them; SEED is random unless given.
-# Covers: src/admin/cluster_description src/selector/
+# Covers: src/runner/admin/cluster_description src/runner/selector/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

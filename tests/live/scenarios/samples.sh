@@ -2,7 +2,7 @@
 # The samples of README.md and docs/ that need a cluster, in the order of their page, compared by their words: see
 # tests/replay/manual/samples.py.
 # Covers: docs/guides/restarts.md docs/guides/troubleshooting.md docs/guides/own-tests.md src/cli/commands/cmd_doctor
-# Covers: src/cluster/checkup
+# Covers: src/runner/cluster/checkup
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

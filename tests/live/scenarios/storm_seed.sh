@@ -1,6 +1,6 @@
 #!/bin/bash
 # One seed, one storm: chaos-storm twice with --seed 7 does the same to the same nodes, in turn.
-# Covers: src/fault/storm
+# Covers: src/runner/fault/storm
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Templates of `kchaos init` for other shapes pass as they are written. Without options they are the shipped scenarios
 # (tests/replay/projects/init.sh). TEMPLATES names others: TEMPLATES="load,majority --nodes 4"
-# Covers: src/help/template
+# Covers: src/cli/help/template
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # A node with its log on no volume keeps it in a new container, and a stop during its start is no kill.
-# Covers: src/cluster/docker_data src/cluster/log_dirs src/nodes/log_dir_settings src/cluster/docker_stop
+# Covers: src/runner/cluster/docker_data src/runner/cluster/log_dirs src/compose/nodes/log_dir_settings src/runner/cluster/docker_stop
 # Covers: src/docker/directories src/docker/processes src/docker/tar
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -1,6 +1,6 @@
 #!/bin/bash
 # A cluster that cannot start gets one message with the cause, and nothing of it is left.
-# Covers: src/cluster/docker_up.
+# Covers: src/runner/cluster/docker_up.
 set -uo pipefail
 # shellcheck source=tests/live/start/refusal_lib.sh
 . "$(dirname "$0")/refusal_lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Clusters whose listeners were not made for this machine: brokers advertise their own names, nothing is published, and
 # every listener wants TLS and a login.
-# Covers: src/kafka/security/ src/nodes/security src/nodes/listeners src/nodes/addresses
+# Covers: src/kafka/security/ src/compose/nodes/security src/compose/nodes/listeners src/compose/nodes/addresses
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # A Compose file for Bitnami's image runs on Apache's: settings, defaults, volume and health check.
-# Covers: src/nodes/translat src/model/kafka/image_maker
+# Covers: src/compose/nodes/translat src/model/kafka/image_maker
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # The oldest Kafka that is supported, the last of 3.x and the current one give the same verdict and explanations.
 # VERSIONS names others that compose/image/get.sh can get.
-# Covers: src/kafka/protocol/ src/observe/controller_log src/observe/probe
+# Covers: src/kafka/protocol/ src/runner/observe/controller_log src/runner/observe/probe
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

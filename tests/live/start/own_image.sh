@@ -1,6 +1,6 @@
 #!/bin/bash
 # A Compose file for the project's own image starts with --image, and a node that keeps crashing is reported.
-# Covers: src/cluster/crash_loop src/nodes/translate_paths
+# Covers: src/runner/cluster/crash_loop src/compose/nodes/translate_paths
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # The CPU weight, as the engine and the kernel show it: the same for nodes and services, none if it is switched off or the
 # user has set one, and none for an adopted cluster.
-# Covers: src/cluster/cpu_priority src/cluster/docker_start src/cluster/docker_recreate
+# Covers: src/runner/cluster/cpu_priority src/runner/cluster/docker_start src/runner/cluster/docker_recreate
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

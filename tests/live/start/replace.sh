@@ -1,7 +1,7 @@
 #!/bin/bash
 # Common shapes of Kafka in a Compose file, each replaced by three nodes. An application that knows only the old
 # address goes on while the first node is dead, on a topic that the file's set-up service has made. SHAPES names some.
-# Covers: src/nodes/replac src/nodes/old_ src/nodes/survey src/nodes/setup_
+# Covers: src/compose/nodes/replac src/compose/nodes/old_ src/compose/nodes/survey src/compose/nodes/setup_
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

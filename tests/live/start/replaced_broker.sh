@@ -1,7 +1,7 @@
 #!/bin/bash
 # What --nodes carries over from one broker with ZooKeeper: its topics and those of a set-up script, with more replicas;
 # TLS and a login; its addresses, also while a node is paused and another is dead. Then the same as a file of `init`.
-# Covers: src/nodes/replac src/nodes/old_ src/run/raise_topics src/admin/raise_replicas
+# Covers: src/compose/nodes/replac src/compose/nodes/old_ src/runner/run/raise_topics src/runner/admin/raise_replicas
 # Covers: src/cli/open/replace_option
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -1,6 +1,6 @@
 #!/bin/bash
 # A service that a workload needs: its image is missing, it ends at once, or it ends at its first request.
-# Covers: src/run/services
+# Covers: src/runner/run/services
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

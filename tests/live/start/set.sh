@@ -1,6 +1,6 @@
 #!/bin/bash
 # --set changes a broker with mounted properties, a dedicated controller, a topic and clients, and proves it.
-# Covers: src/nodes/override src/run/override_proof src/admin/reported_settings src/scenario/overrides
+# Covers: src/compose/nodes/override src/runner/run/override_proof src/runner/admin/reported_settings src/runner/scenario/overrides
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

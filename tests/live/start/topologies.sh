@@ -1,7 +1,7 @@
 #!/bin/bash
 # Clusters of other shapes than combined nodes with a static quorum come up, and are seen as what they are:
 # a dedicated controller that publishes no port, a dynamic quorum, a companion whose image is not here.
-# Covers: src/nodes/quorum src/cluster/ready src/cli/commands/cmd_status src/cli/commands/cmd_cluster
+# Covers: src/compose/nodes/quorum src/runner/cluster/ready src/cli/commands/cmd_status src/cli/commands/cmd_cluster
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -5,7 +5,7 @@
 #   replicas     a broker is cut off from the other brokers, and then killed
 #   clients      a consumer is killed; then the only replica of a partition loses power
 #   transaction  a producer freezes within a transaction
-# Covers: src/advice/
+# Covers: src/runner/advice/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # An unclean election makes records vanish that a consumer had read, and gives their offsets to others. A healthy cluster
 # shows none of the three anomalies, although its consumers go back. The independent checker agrees with both.
-# Covers: src/load/received_records
+# Covers: src/runner/load/received_records
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

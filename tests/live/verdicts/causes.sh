@@ -1,7 +1,7 @@
 #!/bin/bash
 # Each scenario of causes/ fails, its last screen names the true cause, and with the printed fix it passes.
 # CAUSES=a,b selects some.
-# Covers: src/advice/fixes src/advice/saturation src/load/signals src/analyse/common/observed_signals src/admin/admin_quota src/analyse/workloads/commits
+# Covers: src/runner/advice/fixes src/runner/advice/saturation src/runner/load/signals src/runner/analyse/common/observed_signals src/runner/admin/admin_quota src/runner/analyse/workloads/commits
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # One series answers each question of experiments/ and of `which_role`, and a variant does not differ from itself. PARTS=a,b selects some.
-# Covers: src/cli/process/vary src/report/compare/series src/report/compare/interval scenarios/rebalance-role.yaml scenarios/unclean-role.yaml
+# Covers: src/cli/process/vary src/runner/report/compare/series src/runner/report/compare/interval scenarios/rebalance-role.yaml scenarios/unclean-role.yaml
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

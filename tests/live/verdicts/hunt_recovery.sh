@@ -1,6 +1,6 @@
 #!/bin/bash
 # A hunt names the client that does not recover, and spends no time on the episodes after that.
-# Covers: src/hunt/outcome src/cli/process/hunt_runs
+# Covers: src/hunt/outcome src/hunt/cli/hunt_runs
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

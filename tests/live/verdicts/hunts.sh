@@ -1,7 +1,7 @@
 #!/bin/bash
 # A hunt finds the failure that a scenario of hunts/ allows, and shrinks it. HUNTS=a,b selects some, SEED the schedules, and JOBS is --jobs.
 # All but `retries` can take 35 minutes, which no row of parts.txt allows.
-# Covers: src/hunt/ src/cli/commands/cmd_hunt src/cli/process/hunt_runs src/cli/output/hunt_
+# Covers: src/hunt/ src/hunt/cli/cmd_hunt src/hunt/cli/hunt_runs src/hunt/cli/hunt_
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

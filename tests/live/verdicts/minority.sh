@@ -1,12 +1,12 @@
 #!/bin/bash
 # The main job: minority-outage passes, its directory alone gives the same results again, and
 # nothing is left behind. Told as events, they are those that were recorded.
-# Covers: src/run/ src/load/ scenarios/minority-outage.yaml
+# Covers: src/runner/run/ src/runner/load/ scenarios/minority-outage.yaml
 # Covers: src/cli/main src/cli/open/open src/cli/open/fitted_scenario src/cli/open/plan_options src/cli/process/open_files
 # Covers: src/cli/process/run_checks
-# Covers: src/cluster/cluster. src/cluster/docker_cluster src/cluster/docker_node_calls src/cluster/docker_up. src/cluster/parallel
+# Covers: src/runner/cluster/cluster. src/runner/cluster/docker_cluster src/runner/cluster/docker_node_calls src/runner/cluster/docker_up. src/runner/cluster/parallel
 # Covers: src/docker/call src/docker/containers src/docker/endpoint src/docker/http src/docker/json src/docker/loglines src/docker/networks
-# Covers: src/docker/spec src/docker/state src/docker/volumes src/admin/new_topics src/admin/node_ src/fault/job src/fault/wait
+# Covers: src/docker/spec src/docker/state src/docker/volumes src/runner/admin/new_topics src/runner/admin/node_ src/runner/fault/job src/runner/fault/wait
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

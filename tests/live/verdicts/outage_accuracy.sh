@@ -2,7 +2,7 @@
 # Truth: all nodes are paused for 3 s under 100 records a second. The outage must start and end within 50 ms of the
 # time in which the engine did that: from the request to the engine's own event, which it stamps afterwards.
 # The cluster has one node. Several would elect a controller and catch up afterwards, which can prolong the outage.
-# Covers: src/load/ src/observe/engine_watch
+# Covers: src/runner/load/ src/runner/observe/engine_watch
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # A load that is not served before anything was done says nothing about failures: the run ends there, as inconclusive.
-# Covers: src/run/overload src/run/warmup src/run/interim_verdict
+# Covers: src/runner/run/overload src/runner/run/warmup src/runner/run/interim_verdict
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

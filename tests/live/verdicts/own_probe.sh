@@ -1,6 +1,6 @@
 #!/bin/bash
 # Probes do not change the outage that they measure: the same faults with and without them, PAIRS times (5).
-# Covers: src/load/drivers/request src/load/drivers/prober src/run/snapshots
+# Covers: src/runner/load/drivers/request src/runner/load/drivers/prober src/runner/run/snapshots
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

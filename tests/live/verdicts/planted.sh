@@ -3,7 +3,7 @@
 # client writes a record with the stamp of one that is due later. When that one is written it is a second
 # copy, and those between come behind a higher sequence. Then, with acks=1, the followers are frozen and the
 # leader is killed with what only it has.
-# Covers: src/load/readback src/load/sent_records
+# Covers: src/runner/load/readback src/runner/load/sent_records
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

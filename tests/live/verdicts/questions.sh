@@ -1,7 +1,7 @@
 #!/bin/bash
 # Questions from public issue trackers, each a scenario in questions/: the last screen has the true answer, and the
 # independent checker agrees with the results. QUESTIONS=a,b selects some.
-# Covers: src/analyse/cluster/change src/analyse/cluster/logged src/analyse/records/retention src/analyse/records/skips src/observe/topic_reports
+# Covers: src/runner/analyse/cluster/change src/runner/analyse/cluster/logged src/runner/analyse/records/retention src/runner/analyse/records/skips src/runner/observe/topic_reports
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Why each window was one, on a real cluster: the active controller is killed among combined nodes.
-# Covers: src/observe/ src/load/drivers/request src/load/drivers/prober
+# Covers: src/runner/observe/ src/runner/load/drivers/request src/runner/load/drivers/prober
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

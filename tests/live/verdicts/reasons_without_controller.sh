@@ -1,6 +1,6 @@
 #!/bin/bash
 # Why each window was one, on a real cluster: the only controller is killed, and then a broker.
-# Covers: src/observe/probe src/load/drivers/request
+# Covers: src/runner/observe/probe src/runner/load/drivers/request
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -2,7 +2,7 @@
 # A copy that was changed on one node's disk is found, with its node, partition and offset, and all others are
 # the same; the offset is worked out a second time by other means. The tables of 'kchaos describe' are
 # there for the running cluster and for the run.
-# Covers: src/admin/replica src/run/replicas src/run/snapshots src/cli/commands/cmd_describe
+# Covers: src/runner/admin/replica src/runner/run/replicas src/runner/run/snapshots src/cli/commands/cmd_describe
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # --retry repeats a run that busy programs made inconclusive, and no run that failed. The node has no CPU weight here.
-# Covers: src/cli/process/retry src/cli/commands/cmd_run src/observe/thread_waits src/observe/cpu_use src/run/watchdog
+# Covers: src/cli/process/retry src/cli/commands/cmd_run src/runner/observe/thread_waits src/runner/observe/cpu_use src/runner/run/watchdog
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Waits and selectors on real clusters: no state from before the fault, no built-in default of Kafka, and a rolling
 # restart that keeps the quorum.
-# Covers: src/model/run/view src/selector/condition src/observe/probe_controller src/fault/known_faults
+# Covers: src/model/run/view src/runner/selector/condition src/runner/observe/probe_controller src/runner/fault/known_faults
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # A series tells a setting that decides from the spread, and keeps its runs on Ctrl-C; --try-fixes measures the printed fix.
-# Covers: src/run/reuse src/admin/all_topics src/cli/process/shared_cluster src/report/document/series_document
-# Covers: src/cli/process/series_runner src/cli/process/vary src/cli/process/try_fixes src/advice/candidates
+# Covers: src/runner/run/reuse src/runner/admin/all_topics src/cli/process/shared_cluster src/runner/report/document/series_document
+# Covers: src/cli/process/series_runner src/cli/process/vary src/cli/process/try_fixes src/runner/advice/candidates
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

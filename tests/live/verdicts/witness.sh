@@ -1,7 +1,7 @@
 #!/bin/bash
 # The recorded controller timeline against an independent witness that asks the same controllers
 # beside it.
-# Covers: src/observe/probe src/observe/observer scenarios/controller-outage.yaml
+# Covers: src/runner/observe/probe src/runner/observe/observer scenarios/controller-outage.yaml
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -10,7 +10,7 @@
 #include "base/mem.h"
 #include "cli/output/formats.h"
 #include "cli/output/live.h"
-#include "report/picture/cluster_picture.h"
+#include "runner/report/picture/cluster_picture.h"
 
 #include <stdio.h>
 

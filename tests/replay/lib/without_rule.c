@@ -4,9 +4,9 @@
  *     without_rule             the name of each row, and the run that shows it
  *     without_rule RULE RUN    a list of two results.json: with all rows, and without that one
  */
-#include "analyse/analyse.h"
-#include "analyse/application/rules.h"
-#include "report/json/results.h"
+#include "application/analyse/clients/rules.h"
+#include "runner/analyse/analyse.h"
+#include "runner/report/json/results.h"
 
 #include <stdio.h>
 

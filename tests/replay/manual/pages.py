@@ -26,7 +26,7 @@ CODE = re.compile(r"`[^`\n]+`")
 LINK = re.compile(r"\]\(([^)\s]+)[^)]*\)|^\[[^]\n]+\]: +(\S+)|(?:href|src)=\"([^\"]+)\"", re.MULTILINE)
 OTHER_SITE = re.compile(r"[a-z]+:")
 
-# A name may lack its first folders, such as `fault/stop.c` or `unit/fault/`. NAME and * stand for any text.
+# A name may lack its first folders, such as `fault/stop.c` or `unit/runner/fault/`. NAME and * stand for any text.
 WORD = re.compile(r"[\w.*/{}$<>~:-]+")
 SOURCE = re.compile(r"(src|tests|unit|replay|live|generated|support)/[\w.*/-]*|[\w*][\w.*/-]*\.(c|h|sh|py|js|mjs|css)")
 SOURCE_FOLDERS = ("src", "tests", "compose")

@@ -7,7 +7,7 @@ The terms are not listed here, but drawn from the output:
 - every word that three or more sentences of the reports and predictions have.
 
 `explain` must know each, unless it is in plain_words.txt, the ordinary English of these texts. If this test fails, add a
-row to src/help/glossary_*.c; or, if a reader who knows neither Kafka nor kchaos understands the word, add it to that file.
+row to src/cli/help/glossary_*.c; or, if a reader who knows neither Kafka nor kchaos understands the word, add it to that file.
 """
 import collections
 import functools
@@ -28,8 +28,8 @@ from report_text import (
 )
 
 PROGRAM = kept.PROGRAM
-SENTENCES = ["src/messages/*.h", "src/analyse/findings/reason.h", "src/advice/*.c", "src/report/text/*.c", "src/predict/**/*text*.c",
-             "src/predict/what_if/what_if*.c", "src/predict/what_if/restart*.c"]
+SENTENCES = ["src/model/messages/*.h", "src/runner/analyse/findings/reason.h", "src/runner/advice/*.c", "src/runner/report/text/*.c", "src/predict/**/*text*.c",
+             "src/model/failures/what_if*.c", "src/predict/what_if/restart*.c"]
 WORD = re.compile(r"[a-z]+(?:-[a-z]+)*")
 NAME = re.compile(r"\b(?:[a-z]+(?:\.[a-z]+)+(?!\.?\w)|_*[a-z]+(?:_[a-z]+)+|_?[A-Z]{3,}[A-Z_]*|(?:[A-Z][a-z]+){2,}|acks=\w+)\b")
 # and variables in the commands of a user

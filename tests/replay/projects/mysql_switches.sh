@@ -4,7 +4,7 @@
 # shellcheck source=tests/replay/lib/kept_lib.sh
 . "$(dirname "$0")/../lib/kept_lib.sh"
 # shellcheck source=/dev/null
-. src/stores/mysql.sh
+. src/application/stores/mysql.sh
 
 # SQLite stands in for the server: it also takes a word for 0.
 sql() {

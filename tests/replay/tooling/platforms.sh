@@ -7,12 +7,12 @@ set -uo pipefail
 
 # A clone with two sources, whose other scripts do nothing.
 clone=$work/clone
-mkdir -p "$clone"/{src/cli,src/report/html,src/packaging,compose/host,tests}
+mkdir -p "$clone"/{src/cli,src/runner/report/html,src/packaging,compose/host,tests}
 cp "$top/compose/host/"{pkg-config,packages,compiler}.sh "$clone/compose/host/"
 cp "$top/.python-version" "$clone/"
 cp "$top/src/packaging/join.sh" "$clone/src/packaging/"
-touch "$clone"/src/{cli/{main,other}.c,report/html/{page.css,page.js,package-lock.json}}
-for script in src/report/html/uplot.sh src/packaging/{build-id,embed,librdkafka}.sh tests/run.sh; do
+touch "$clone"/src/{cli/{main,other}.c,runner/report/html/{page.css,page.js,package-lock.json}}
+for script in src/runner/report/html/uplot.sh src/packaging/{build-id,embed,librdkafka}.sh tests/run.sh; do
 	printf '#!/bin/sh\necho "%s $*" >>%s\nmkdir -p build/page\n' "$script" "$work/calls" >"$clone/$script"
 	chmod +x "$clone/$script"
 done

@@ -44,7 +44,7 @@ check "a slice takes six to seven minutes" test "$sum" -ge 360 -a "$sum" -le 420
 check "no row is too long for it" test -z "$(awk '!/^#/ && $3 > 420' tests/live/parts.txt)"
 check "the same seed gives the same slice" test "$(slice 1)" = "$(slice 1)"
 for seed in 1 2 3; do
-	check "seed $seed: a change of the decoder gets its test" has application/captured_clients.sh "$seed" src/capture/decoder.c
+	check "seed $seed: a change of the decoder gets its test" has application/captured_clients.sh "$seed" src/application/capture/decoder.c
 	check "seed $seed: a changed scenario is run" has SCENARIOS=split-brain "$seed" scenarios/split-brain.yaml
 done
 

@@ -112,5 +112,5 @@ check "an adopted cluster gets the same fix" says wrong-role short "unclean.lead
 check "but no option that it would refuse" lacks wrong-role short "--set controllers:"
 
 verbs='add|allow|bring|check|close|elect|free|give|keep|let|lower|make|raise|remove|repair|run|set|shorten|start|stop|store|take|use'
-check "each fix begins with a verb" test -z "$(grep -hE 'X\((REMEDY|USUAL|NEXT_(SKIP|KEYS|TOPIC)|ARRIVAL_NEXT)_' "$top"/src/messages/{causes,changes,findings,arrival*}.h |
+check "each fix begins with a verb" test -z "$(grep -hE 'X\((REMEDY|USUAL|NEXT_(SKIP|KEYS|TOPIC)|ARRIVAL_NEXT)_' "$top"/src/model/messages/{causes,changes,findings,arrival*}.h |
 	grep -vE "_[A-Z_]+, \"($verbs) " | tee -a /dev/stderr)"

@@ -2,8 +2,8 @@
 
 #include "base/mem.h"
 #include "base/os.h"
-#include "cluster/cluster_ops.h"
 #include "kafka/protocol/wire.h"
+#include "runner/cluster/cluster_ops.h"
 
 #include <netinet/in.h>
 #include <pthread.h>

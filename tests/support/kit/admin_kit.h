@@ -8,8 +8,8 @@
 #ifndef TESTS_ADMIN_KIT_H
 #define TESTS_ADMIN_KIT_H
 
-#include "admin/admin.h"
 #include "fake_cluster.h"
+#include "runner/admin/admin.h"
 
 /* What one listener says. Errors are Kafka's codes. */
 struct says {

@@ -1,9 +1,9 @@
 #include "arrival_kit.h"
 
+#include "application/stores/script.h"
 #include "base/log.h"
 #include "base/mem.h"
-#include "cluster/cluster_ops.h"
-#include "stores/script.h"
+#include "runner/cluster/cluster_ops.h"
 #include "unit.h"
 
 struct arrival_kit arrival;

@@ -7,7 +7,7 @@
 #ifndef TESTS_ARRIVAL_KIT_H
 #define TESTS_ARRIVAL_KIT_H
 
-#include "arrival/places.h"
+#include "application/arrival/places.h"
 #include "load_kit.h"
 
 struct arrival_table {

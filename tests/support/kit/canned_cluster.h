@@ -8,8 +8,8 @@
 #ifndef TESTS_CANNED_CLUSTER_H
 #define TESTS_CANNED_CLUSTER_H
 
-#include "cluster/cluster.h"
 #include "fake_engine.h"
+#include "runner/cluster/cluster.h"
 
 #define CANNED_ID "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
 

@@ -1,8 +1,8 @@
 #include "capture_kit.h"
 
+#include "application/capture/decoder_parts.h"
+#include "application/report/capture_story.h"
 #include "base/mem.h"
-#include "capture/decoder_parts.h"
-#include "report/sections/capture_story.h"
 #include "scratch.h"
 
 struct capture_kit captured;

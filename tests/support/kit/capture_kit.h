@@ -8,10 +8,10 @@
 #ifndef TESTS_CAPTURE_KIT_H
 #define TESTS_CAPTURE_KIT_H
 
-#include "analyse/capture/captured_clients.h"
-#include "capture/decoder.h"
-#include "expect/verdict.h"
+#include "application/capture/decoder.h"
 #include "fake_run.h"
+#include "runner/analyse/subjects/captured_clients.h"
+#include "runner/expect/verdict.h"
 #include "unit.h"
 
 struct capture_kit {

@@ -1,7 +1,7 @@
 #include "chain_kit.h"
 
 #include "base/mem.h"
-#include "scenario/scenario.h"
+#include "runner/scenario/scenario.h"
 #include "unit.h"
 
 static struct scenario scenario;

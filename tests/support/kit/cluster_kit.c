@@ -1,6 +1,6 @@
 #include "cluster_kit.h"
 
-#include "nodes/load.h"
+#include "compose/nodes/load.h"
 #include "unit.h"
 
 struct kit kit;

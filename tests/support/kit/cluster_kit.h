@@ -5,8 +5,8 @@
 #ifndef TESTS_CLUSTER_KIT_H
 #define TESTS_CLUSTER_KIT_H
 
-#include "cluster/cluster.h"
 #include "compose/compose.h"
+#include "runner/cluster/cluster.h"
 #include "stateful_engine.h"
 
 struct kit {

@@ -1,7 +1,7 @@
 #include "compose_kit.h"
 
 #include "base/str.h"
-#include "nodes/load.h"
+#include "compose/nodes/load.h"
 #include "unit.h"
 
 struct diags diags;

@@ -2,8 +2,8 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "compose/nodes/load.h"
 #include "compose_kit.h"
-#include "nodes/load.h"
 #include "scratch.h"
 #include "unit.h"
 

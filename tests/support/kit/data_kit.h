@@ -7,8 +7,8 @@
 #ifndef TESTS_DATA_KIT_H
 #define TESTS_DATA_KIT_H
 
-#include "cluster/own_data.h"
 #include "fake_engine.h"
+#include "runner/cluster/own_data.h"
 
 #define DATA_PG          "/var/lib/postgresql/data"
 #define DATA_DB(volumes) "  db: {image: postgres, volumes: [" volumes "]}\n"

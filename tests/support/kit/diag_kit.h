@@ -2,7 +2,7 @@
 #ifndef UNIT_DIAG_KIT_H
 #define UNIT_DIAG_KIT_H
 
-#include "yaml/diag.h"
+#include "base/yaml/diag.h"
 
 /* diags_text() without " [K205]" at the end of a line. */
 void diags_plain(const struct diags *d, struct strbuf *out);

@@ -7,11 +7,11 @@
 #ifndef TESTS_EXTERNAL_KIT_H
 #define TESTS_EXTERNAL_KIT_H
 
-#include "cluster/cluster_ops.h"
-#include "external/saved.h"
+#include "external/cluster/saved.h"
 #include "fake_node.h"
-#include "fault/journal.h"
 #include "kafka/protocol/wire.h"
+#include "runner/cluster/cluster_ops.h"
+#include "runner/fault/journal.h"
 #include "unit.h"
 
 #define SITE_PROJECT "kafka.ours"

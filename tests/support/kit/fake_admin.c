@@ -1,9 +1,9 @@
 #include "fake_admin.h"
 
 #include "base/mem.h"
-#include "cluster/cluster_ops.h"
 #include "fake_disks.h"
 #include "fault_world.h"
+#include "runner/cluster/cluster_ops.h"
 #include "unit.h"
 
 #include <pthread.h>

@@ -6,7 +6,7 @@
 #ifndef TESTS_FAKE_ADMIN_H
 #define TESTS_FAKE_ADMIN_H
 
-#include "admin/admin.h"
+#include "runner/admin/admin.h"
 
 enum { ADMIN_SETTINGS = 16 };
 

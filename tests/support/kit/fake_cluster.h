@@ -14,7 +14,7 @@
 #ifndef FAKE_CLUSTER_H
 #define FAKE_CLUSTER_H
 
-#include "cluster/cluster.h"
+#include "runner/cluster/cluster.h"
 
 #define FAKE_HOST_MEMORY (INT64_C(16) << 30)
 

@@ -8,8 +8,8 @@
 #define FAKE_CLUSTER_MAKE_H
 
 #include "base/lists.h"
-#include "cluster/cluster_ops.h"
 #include "fake_cluster.h"
+#include "runner/cluster/cluster_ops.h"
 
 #include <pthread.h>
 

@@ -2,11 +2,11 @@
 #ifndef TESTS_FAKE_REMOTE_LINE_H
 #define TESTS_FAKE_REMOTE_LINE_H
 
-#include "admin/admin.h"
 #include "base/rng.h"
-#include "cluster/cluster_ops.h"
 #include "fake_remote.h"
 #include "pack.h"
+#include "runner/admin/admin.h"
+#include "runner/cluster/cluster_ops.h"
 
 #include <pthread.h>
 

@@ -1,8 +1,8 @@
 #include "fake_run.h"
 
-#include "analyse/analyse.h"
 #include "base/mem.h"
-#include "record/upgrade.h"
+#include "runner/analyse/analyse.h"
+#include "runner/record/upgrade.h"
 #include "unit.h"
 
 void fake_init(struct fake *k)

@@ -8,7 +8,7 @@
 #ifndef TESTS_FAKE_RUN_H
 #define TESTS_FAKE_RUN_H
 
-#include "analyse/findings/findings.h"
+#include "runner/analyse/findings/findings.h"
 
 #define MS(x) ((int64_t)(x)*NS_PER_MS)
 

@@ -6,8 +6,8 @@
 #define TESTS_FAULT_WORLD_H
 
 #include "fake_cluster.h"
-#include "fault/action.h"
-#include "fault/heal.h"
+#include "runner/fault/action.h"
+#include "runner/fault/heal.h"
 
 extern struct fake_cluster *fake;
 extern struct clock the_clock;

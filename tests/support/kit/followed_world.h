@@ -6,7 +6,7 @@
 #ifndef FOLLOWED_WORLD_H
 #define FOLLOWED_WORLD_H
 
-#include "health/followed.h"
+#include "external/health/followed.h"
 
 #include "base/mem.h"
 

@@ -2,7 +2,7 @@
 #ifndef TESTS_KEPT_RUN_H
 #define TESTS_KEPT_RUN_H
 
-#include "report/loaded_run.h"
+#include "runner/report/loaded_run.h"
 
 /* Into a new folder, which it returns. The folder in the archive may have another name. */
 char *kept_unpack(const char *archive);

@@ -2,8 +2,8 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "load/schedule.h"
-#include "record/ledger_file.h"
+#include "runner/load/schedule.h"
+#include "runner/record/ledger_file.h"
 #include "scratch.h"
 #include "unit.h"
 

@@ -6,10 +6,10 @@
 #define TESTS_LOAD_KIT_H
 
 #include "base/clock.h"
-#include "load/load.h"
-#include "load/readback.h"
 #include "mock_cluster.h"
 #include "model/run/ledger.h"
+#include "runner/load/load.h"
+#include "runner/load/readback.h"
 
 enum { BENCH_RUN = 0xabc };
 

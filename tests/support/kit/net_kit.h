@@ -5,7 +5,7 @@
 #ifndef TESTS_NET_KIT_H
 #define TESTS_NET_KIT_H
 
-#include "fault/net_script.h"
+#include "runner/fault/net_script.h"
 #include "unit.h"
 
 extern struct topology net_nodes;

@@ -2,7 +2,7 @@
 #ifndef TESTS_PLACEMENT_WORLD_H
 #define TESTS_PLACEMENT_WORLD_H
 
-#include "fault/action.h"
+#include "runner/fault/action.h"
 
 enum { NODES_MOST = 15, ROLES_MOST = 8, LABELS_MOST = 6 };
 enum { CONTROLLER, NOT_PLACED = 0, NOWHERE = UINT16_MAX };

@@ -1,10 +1,10 @@
 #include "placements.h"
 
-#include "analyse/findings/span.h"
 #include "base/mem.h"
 #include "model/plan/action_schedule.h"
 #include "model/run/watched.h"
 #include "placement_world.h"
+#include "runner/analyse/findings/span.h"
 
 #include <check.h>
 

@@ -4,8 +4,8 @@
 #ifndef TESTS_RECORD_KIT_H
 #define TESTS_RECORD_KIT_H
 
-#include "record/reader.h"
-#include "record/writer.h"
+#include "runner/record/reader.h"
+#include "runner/record/writer.h"
 
 struct kit {
 	char *dir;

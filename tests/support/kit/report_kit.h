@@ -9,7 +9,7 @@
 #ifndef TESTS_REPORT_KIT_H
 #define TESTS_REPORT_KIT_H
 
-#include "report/loaded_run.h"
+#include "runner/report/loaded_run.h"
 
 #define SEC(s) ((int64_t)((s)*1e9))
 

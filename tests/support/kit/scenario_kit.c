@@ -2,7 +2,7 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "nodes/load.h"
+#include "compose/nodes/load.h"
 
 /* Combined nodes, as compose/combined-3.yaml makes them; how many, its name tells. For files that are
  * not there. */

@@ -4,7 +4,7 @@
 #ifndef TESTS_SCENARIO_KIT_H
 #define TESTS_SCENARIO_KIT_H
 
-#include "scenario/scenario.h"
+#include "runner/scenario/scenario.h"
 
 /* Both stages. The caller releases all. */
 int load_and_check(struct scenario *s, const char *path, struct diags *d);

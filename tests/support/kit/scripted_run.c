@@ -4,8 +4,8 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "fake_cluster_make.h"
-#include "run/running.h"
-#include "scenario/scenario.h"
+#include "runner/run/running.h"
+#include "runner/scenario/scenario.h"
 #include "scratch.h"
 #include "unit.h"
 

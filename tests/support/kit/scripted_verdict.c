@@ -1,6 +1,6 @@
 /* The analysis of a scripted run. */
-#include "analyse/analyse.h"
-#include "expect/verdict.h"
+#include "runner/analyse/analyse.h"
+#include "runner/expect/verdict.h"
 #include "scripted_run.h"
 #include "unit.h"
 

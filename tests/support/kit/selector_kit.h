@@ -9,7 +9,7 @@
 #ifndef TESTS_SELECTOR_KIT_H
 #define TESTS_SELECTOR_KIT_H
 
-#include "selector/selector.h"
+#include "runner/selector/selector.h"
 
 /* What the ask hook answers. */
 struct kit_answers {

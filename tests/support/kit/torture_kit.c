@@ -7,10 +7,10 @@
 #include "base/str.h"
 #include "fake_disks.h"
 #include "fake_kernel.h"
-#include "fault/action.h"
-#include "fault/heal.h"
-#include "run/undo_timers.h"
-#include "scenario/scenario.h"
+#include "runner/fault/action.h"
+#include "runner/fault/heal.h"
+#include "runner/run/undo_timers.h"
+#include "runner/scenario/scenario.h"
 #include "unit.h"
 
 #include <unistd.h>

@@ -35,7 +35,7 @@ static int by_place(const void *a, const void *b)
 	return order ? order : x->line - y->line;
 }
 
-/* tests/unit/report/ci/test_github.c has the suite report/ci/github. */
+/* tests/unit/runner/report/ci/test_github.c has the suite runner/report/ci/github. */
 static char *suite_name(const char *file, const char *word)
 {
 	const char *top = strstr(file, UNIT_FOLDER);

@@ -6,8 +6,8 @@
 #define TESTS_VERDICT_KIT_H
 
 #include "base/mem.h"
-#include "expect/verdict.h"
 #include "fake_run.h"
+#include "runner/expect/verdict.h"
 #include "unit.h"
 
 extern struct fake judged_run; /* topic "t" with 2 partitions */

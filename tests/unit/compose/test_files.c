@@ -8,8 +8,8 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "compose/nodes/load.h"
 #include "compose_kit.h"
-#include "nodes/load.h"
 #include "unit.h"
 
 #include <dirent.h>

@@ -13,8 +13,8 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "compose/nodes/load.h"
 #include "compose_kit.h"
-#include "nodes/load.h"
 #include "scratch.h"
 #include "unit.h"
 

@@ -3,8 +3,8 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "cluster/docker_up.h"
 #include "compose_kit.h"
+#include "runner/cluster/docker_up.h"
 #include "unit.h"
 
 SUITE(.setup = compose_kit_open, .teardown = compose_kit_close);

@@ -1,9 +1,9 @@
 /* The copy of a Compose file that a run keeps. */
 #include "base/file.h"
 #include "base/mem.h"
+#include "compose/nodes/load.h"
+#include "compose/nodes/settings.h"
 #include "compose/redact.h"
-#include "nodes/load.h"
-#include "nodes/settings.h"
 #include "scratch.h"
 #include "unit.h"
 

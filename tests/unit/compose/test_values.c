@@ -1,12 +1,12 @@
 #include "compose/values.h"
 
 #include "base/mem.h"
-#include "cluster/docker_cluster.h"
 #include "compose/dotenv.h"
+#include "compose/nodes/listeners.h"
 #include "compose/port_variables.h"
 #include "compose/words.h"
 #include "model/kafka/log_cause.h"
-#include "nodes/listeners.h"
+#include "runner/cluster/docker_cluster.h"
 #include "unit.h"
 
 enum { REFUSED = -7 };

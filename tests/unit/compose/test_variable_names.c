@@ -3,9 +3,9 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
+#include "compose/nodes/load.h"
 #include "compose/variable_names.h"
 #include "compose_kit.h"
-#include "nodes/load.h"
 #include "scratch.h"
 #include "unit.h"
 

@@ -1,9 +1,9 @@
 /* What fuzzing, and making its targets, found in what an engine says. Runs: test_module_fuzz_found.c. */
-#include "cluster/project.h"
 #include "docker/call.h"
 #include "docker/containers.h"
 #include "docker/volumes.h"
 #include "fake_engine.h"
+#include "runner/cluster/project.h"
 #include "unit.h"
 
 static struct fake_engine *fake;

@@ -7,7 +7,7 @@
 #include "hunt/aims.h"
 #include "hunt/search.h"
 #include "kept_run.h"
-#include "scenario/scenario.h"
+#include "runner/scenario/scenario.h"
 #include "unit.h"
 
 static struct loaded_run run;

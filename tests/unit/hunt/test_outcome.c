@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "hunt/hunted_scenario.h"
 #include "kept_run.h"
-#include "scenario/scenario.h"
+#include "runner/scenario/scenario.h"
 #include "unit.h"
 
 enum { EPISODES = 8, PHASE_OF_THIRD = 1 + 2 * PHASES_PER_EPISODE };

@@ -3,10 +3,10 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "cluster/labels.h"
 #include "fake_engine.h"
-#include "fault/saved_command.h"
-#include "scenario/scenario.h"
+#include "runner/cluster/labels.h"
+#include "runner/fault/saved_command.h"
+#include "runner/scenario/scenario.h"
 #include "scratch.h"
 #include "unit.h"
 

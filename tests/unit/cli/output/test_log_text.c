@@ -1,9 +1,9 @@
 /* The logs of a stored run as one text. */
 #include "cli/output/log_text.h"
 
-#include "analyse/analyse.h"
 #include "base/clock.h"
 #include "record_kit.h"
+#include "runner/analyse/analyse.h"
 #include "unit.h"
 
 #include <stdlib.h>

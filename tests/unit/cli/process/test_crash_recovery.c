@@ -2,8 +2,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "cli/process/crash_recovery.h"
-#include "cluster/project.h"
 #include "fake_engine.h"
+#include "runner/cluster/project.h"
 #include "scratch.h"
 #include "unit.h"
 

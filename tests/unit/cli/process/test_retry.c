@@ -3,8 +3,8 @@
 #include "verdict_kit.h"
 
 #include "base/file.h"
-#include "report/json/results.h"
-#include "report/loaded_run.h"
+#include "runner/report/json/results.h"
+#include "runner/report/loaded_run.h"
 
 static void miss_limit(int phase)
 {

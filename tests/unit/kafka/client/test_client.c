@@ -2,8 +2,8 @@
 #include "base/mem.h"
 #include "kafka/client/consumer.h"
 #include "kafka/client/producer.h"
-#include "messages/message.h"
 #include "mock_cluster.h"
+#include "model/messages/message.h"
 #include "unit.h"
 
 /* Properties. */

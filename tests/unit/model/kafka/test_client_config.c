@@ -1,9 +1,9 @@
 /* What lets clients into a secured cluster: read as it is written, and shown to nobody. */
 #include "base/file.h"
 #include "base/mem.h"
-#include "record/header_json.h"
-#include "record/json_layout.h"
-#include "scenario/scenario.h"
+#include "runner/record/header_json.h"
+#include "runner/record/json_layout.h"
+#include "runner/scenario/scenario.h"
 #include "scratch.h"
 #include "unit.h"
 

@@ -2,7 +2,7 @@
 #include "model/plan/action_sentence.h"
 
 #include "base/mem.h"
-#include "messages/recorded.h"
+#include "model/messages/recorded.h"
 #include "unit.h"
 
 static struct action_plan plan;

@@ -1,8 +1,8 @@
 /* Each rule at work in a small scenario: its outage, its time, its reason. */
 #include "base/mem.h"
-#include "nodes/load.h"
+#include "compose/nodes/load.h"
 #include "predict/simulation/forecast.h"
-#include "scenario/scenario.h"
+#include "runner/scenario/scenario.h"
 #include "unit.h"
 
 #include <string.h>

@@ -1,8 +1,8 @@
 /* `what-if` calculates and `plan` simulates: for the same cluster and loss, both give the same. */
 #include "base/mem.h"
+#include "model/failures/what_if.h"
 #include "predict/simulation/forecast.h"
-#include "predict/what_if/what_if.h"
-#include "scenario/scenario.h"
+#include "runner/scenario/scenario.h"
 #include "unit.h"
 
 static struct topology topology;

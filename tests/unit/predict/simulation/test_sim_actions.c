@@ -1,9 +1,9 @@
 /* No key of an action is ignored: it changes the simulation, is said not to, or gives no claim. */
 #include "base/mem.h"
-#include "nodes/load.h"
+#include "compose/nodes/load.h"
 #include "predict/simulation/forecast.h"
 #include "predict/simulation/simulation.h"
-#include "scenario/scenario.h"
+#include "runner/scenario/scenario.h"
 #include "unit.h"
 
 #include <string.h>

@@ -1,0 +1,146 @@
+#include "application/report/application_story.h"
+
+#include "runner/report/sections/whole_cluster.h"
+
+/* A standstill begins with the last success, which may be so long before its fault. */
+#define FAULT_WITHIN_NS (5 * NS_PER_S)
+
+static struct message client_heading(const struct application_client *c)
+{
+	const struct captured_client *s = c->seen;
+
+	if (!s || !s->library || strstr(c->name.en, s->library))
+		return c->name;
+	return MESSAGE(APP_WITH_LIBRARY, c->name, s->library);
+}
+
+static struct message client_topics(const struct captured_client *s)
+{
+	struct message m = MESSAGE_NONE;
+
+	if (s->topics_written.len)
+		m = MESSAGE(APP_WRITES, message_of_names(&s->topics_written));
+	if (s->topics_read.len)
+		message_append(&m, ", ",
+			       MESSAGE(APP_READS, message_of_names(&s->topics_read)));
+	return m;
+}
+
+/* Of a client that commits rarely, it is unknown whether it stopped before the first fault or after it. */
+static struct message standstill_text(const struct findings *f, struct subject_outage o)
+{
+	struct message m = MESSAGE(APP_STOOD_STILL, message_duration(o.ns));
+	int64_t at_ns = o.from_ns + ns_min(o.ns / 2, FAULT_WITHIN_NS);
+
+	return at_ns < f->first_fault_ns && f->first_fault_ns < o.from_ns + o.ns
+		       ? m
+		       : message_in_phase(f, m, at_ns);
+}
+
+static struct message client_standstill(const struct findings *f, const struct subject *s)
+{
+	static const enum msg_id comebacks[] = {
+		[COMEBACK_UNTESTED] = MSG_APP_UNTESTED,
+		[COMEBACK_YES] = MSG_APP_CAME_BACK,
+		[COMEBACK_UNKNOWN] = MSG_APP_RETURN_UNKNOWN,
+		[COMEBACK_NO] = MSG_APP_DID_NOT_RETURN};
+	struct subject_outage o = subject_longest_outage(f, s);
+	bool is_seen = s->client->seen != NULL;
+	struct message m = MESSAGE_NONE;
+
+	if (o.ns)
+		m = standstill_text(f, o);
+	else if (s->comeback == COMEBACK_YES && is_seen &&
+		 s->client->seen->first_success_ns != NEVER &&
+		 !subject_outage_at(f, s, 0))
+		return MESSAGE_PLAIN(APP_NO_PAUSE);
+	if (is_seen || s->comeback != COMEBACK_UNTESTED)
+		message_append(&m, ", ", message_make(comebacks[s->comeback], NULL));
+	return m;
+}
+
+/* A count of 0 that was not observed is not given. */
+static struct message client_count(const struct findings *f, const struct subject *s,
+				   enum damage_kind kind)
+{
+	uint64_t n = subject_damaged(f, s, kind);
+
+	if (!n && subject_doubt_code(f, s, kind))
+		return subject_doubt(f, s, kind).text;
+	return kind == DAMAGE_LOST ? MESSAGE(APP_LOST, n) : MESSAGE(APP_DOUBLED, n);
+}
+
+static struct message client_counts(const struct findings *f, const struct subject *s)
+{
+	const struct tally *n = &s->tally;
+	struct message m = s->client->seen->acks == USED_ACKS_0
+				   ? MESSAGE(APP_UNACKNOWLEDGED, n->sent)
+				   : MESSAGE(APP_ACKNOWLEDGED, n->acked);
+
+	message_append(&m, ", ", client_count(f, s, DAMAGE_LOST));
+	message_append(&m, ", ", client_count(f, s, DAMAGE_DUPLICATED));
+	if (n->abandoned)
+		message_append(&m, ", ", MESSAGE(APP_ABANDONED, n->abandoned));
+	return m;
+}
+
+struct message sentence_client(const struct findings *f, const struct subject *s)
+{
+	const struct application_client *c = s->client;
+	struct sentences parts = {0};
+
+	if (c->seen)
+		sentences_add(&parts, 0, client_topics(c->seen));
+	sentences_add(&parts, 0, client_standstill(f, s));
+	if (c->seen && c->seen->produces)
+		sentences_add(&parts, 0, client_counts(f, s));
+	if (!parts.len)
+		return client_heading(c);
+	return MESSAGE(APP_CLIENT, client_heading(c), sentences_join(parts));
+}
+
+struct message sentence_client_brief(const struct findings *f, const struct subject *s)
+{
+	struct message name = s->client->name, m = client_standstill(f, s);
+
+	return m.en ? MESSAGE(APP_CLIENT, name, m) : name;
+}
+
+static void story_add_problems(const struct application_client *c, struct sentences *all)
+{
+	for (size_t i = 0; i < c->n_problems; i++) {
+		const struct client_problem *p = &c->problems[i];
+
+		sentences_add(all, SENTENCE_DETAIL | (p->is_risk ? 0 : SENTENCE_BAD),
+			      p->text);
+	}
+}
+
+static void story_add_checklist(const struct application *a, struct sentences *all)
+{
+	struct message names[BUG_NOT_TRIED] = {MESSAGE_NONE, MESSAGE_NONE};
+
+	for (size_t i = 0; i < a->n_checklist; i++)
+		if (a->checklist[i].state != BUG_NOT_TRIED)
+			message_append(&names[a->checklist[i].state], ", ",
+				       a->checklist[i].name);
+	if (names[BUG_FOUND].en)
+		sentences_add(all, 0, MESSAGE(BUGS_FOUND, names[BUG_FOUND]));
+	if (names[BUG_NOT_FOUND].en)
+		sentences_add(all, 0, MESSAGE(BUGS_NOT_FOUND, names[BUG_NOT_FOUND]));
+}
+
+struct sentences story_application(const struct findings *f)
+{
+	const struct application *a = subject_of_capture(f).application;
+	struct sentences all = {0};
+
+	if (!a || findings_idle_ns(f))
+		return all;
+	for (struct subject s = {0}; subject_next_client(f, &s);) {
+		sentences_add(&all, 0, sentence_client(f, &s));
+		story_add_problems(s.client, &all);
+	}
+	story_add_checklist(a, &all);
+	return all;
+}

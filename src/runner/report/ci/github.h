@@ -1,0 +1,22 @@
+/*
+ * github.h - a run as summary and annotations of a GitHub Actions job.
+ *
+ * Pure. Owner: the caller of the buffer, to which is appended. Threads: any. Fails: never.
+ */
+#ifndef REPORT_CI_GITHUB_H
+#define REPORT_CI_GITHUB_H
+
+#include "runner/report/loaded_run.h"
+
+/* A job that writes too much gets an error instead of its summary; others write as well. */
+enum { GITHUB_SUMMARY_MOST = 60 * 1024 };
+
+/* The run as a section of Markdown. */
+void github_summary(const struct loaded_run *t, struct strbuf *out);
+/* At most `most` bytes of it, in whole lines; a note says if it was cut. */
+void github_fit_summary(const char *summary, size_t most, struct strbuf *out);
+
+/* A line for each failed expectation, shown at its line of the scenario. GitHub shows only ten for each step, so the tenth line has the number of all others. */
+void github_annotations(const struct loaded_run *t, struct strbuf *out);
+
+#endif

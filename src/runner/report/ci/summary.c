@@ -1,0 +1,141 @@
+#include "runner/report/ci/summary.h"
+
+#include "runner/report/render/phase_title.h"
+#include "runner/report/sections/cluster_story.h"
+#include "runner/report/sections/cluster_tables.h"
+#include "runner/report/sections/section_list.h"
+#include "runner/report/sections/time_of_day.h"
+#include "runner/report/sections/whole_cluster.h"
+#include "runner/report/sections/workload_story.h"
+#include "runner/report/timeline/char_timeline.h"
+
+static void summary_add_nodes(struct tree *tree, const struct description *d,
+			      const char *when)
+{
+	enum { TABLE_WIDTH = 140 };
+	struct strbuf text = STRBUF_INIT;
+
+	report_nodes(d, TABLE_WIDTH, &text);
+	(void)tree_add(tree, BLOCK_PARAGRAPH, "Nodes %s:", when);
+	(void)tree_add(tree, BLOCK_CODE, "%s", strbuf_text(&text));
+	strbuf_release(&text);
+}
+
+static void summary_add_timeline(const struct report *r)
+{
+	enum { COLUMNS = 116 };
+	struct char_chart c = char_chart_make(r->f, 0, COLUMNS, r->lang);
+
+	if (c.cells)
+		(void)tree_add(r->tree, BLOCK_CODE, "%s\n%s\n", c.lines, c.legend);
+	free(c.lines);
+	free(c.legend);
+}
+
+static void summary_add_sentence(const struct report *r, struct message m)
+{
+	report_add(r, sentences_of(m), STYLE_BAD);
+}
+
+static void summary_add_phase(const struct report *r, size_t phase)
+{
+	const struct findings *f = r->f;
+	const struct phase_finding *p = &f->phases[phase];
+	char *title = phase_title_text(&f->run->header.plan, phase, r->lang);
+
+	if (p->begun)
+		(void)tree_add(
+			r->tree, BLOCK_PARAGRAPH, BOLD_TEXT("%s") " (%+.1f to %+.1f s%s)",
+			title, ns_to_s(p->begin_ns - f->begin_ns),
+			ns_to_s(p->end_ns - f->begin_ns), p->ended ? "" : ", cut off");
+	else
+		(void)tree_add(r->tree, BLOCK_PARAGRAPH,
+			       BOLD_TEXT("%s") " did not start.", title);
+	free(title);
+	if (!p->begun)
+		return;
+	for (size_t i = 0; i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+
+		if (a->phase == (int)phase && (a->failed || !(a->traits & ACTION_WAITS)))
+			summary_add_sentence(r, sentence_action_effect(f, a));
+	}
+	summary_add_sentence(
+		r, sentence_controllers(f, (struct span){p->begin_ns, p->end_ns}));
+	for (size_t i = 0; i < f->run->header.plan.n_workloads; i++) {
+		const struct workload_finding *x = &f->workloads[i];
+
+		/* That a consumer had nothing to read is worth saying. */
+		if (workload_is_scheduled(x) &&
+		    (x->phases[phase].due ||
+		     (x->operation == OPERATION_CONSUME && x->run.due)))
+			summary_add_sentence(r, sentence_availability(f, i, (int)phase));
+	}
+	report_add(r, story_isr(f, phase), STYLE_BAD);
+}
+
+/* What belongs to no phase. */
+static void summary_add_workloads(const struct report *r)
+{
+	const struct plan *plan = &r->f->run->header.plan;
+
+	tree_add_heading(r->tree, 3, "Workloads", NULL);
+	tree_open(r->tree);
+	for (size_t i = 0; i < plan->n_workloads; i++) {
+		if (r->f->workloads[i].perf)
+			report_add(r, story_throughput(r->f, i, true), STYLE_BAD);
+		if (!r->f->workloads[i].measurable)
+			summary_add_sentence(
+				r, MESSAGE(NOT_MEASURABLE, plan->workloads[i].name));
+		report_add(r, story_clients(r->f, i), STYLE_BAD);
+	}
+	tree_close(r->tree);
+}
+
+static void summary_add_details(const struct report *r, const struct run_tables *tables)
+{
+	const unsigned placed = SECTION_BIT(SECTION_AVAILABILITY) |
+				SECTION_BIT(SECTION_THROUGHPUT) |
+				SECTION_BIT(SECTION_EXPECTATIONS) |
+				SECTION_BIT(SECTION_NEXT_STEPS);
+
+	section_question(r);
+	tree_add_heading(r->tree, 3, "Phases", NULL);
+	report_add_paragraph(r, sentence_clock_zero(r->f), STYLE_NONE);
+	for (size_t i = 0; i < r->f->run->header.plan.n_phases; i++)
+		summary_add_phase(r, i);
+	summary_add_workloads(r);
+	sections_add_titled(r, 3, placed);
+	if (tables->len) {
+		tree_add_heading(r->tree, 3, "Nodes", NULL);
+		summary_add_nodes(r->tree, &tables->at[0], "when the first phase began");
+	}
+	if (tables->len > 1)
+		summary_add_nodes(r->tree, &tables->at[tables->len - 1], "at the end");
+}
+
+void report_markdown(const struct findings *f, const struct verdicts *v,
+		     const struct run_tables *tables, struct strbuf *out)
+{
+	struct message verdict = sentence_verdict(v->overall);
+	struct tree tree = {.styles_messages = true};
+	const struct report r = {f, v, LANG_EN, DETAIL_SUMMARY, &tree, false};
+
+	tree_add_heading(&tree, 2, f->run->header.plan.name, NULL);
+	(void)tree_add(&tree, BLOCK_PARAGRAPH, BOLD_TEXT("Verdict: %s.") " %s",
+		       verdict.en, message_styled(&v->sentence, LANG_EN));
+	section_findings(&r);
+	section_gaps(&r);
+	/* The details are folded, and a pass must not hide these. */
+	if (v->overall == VERDICT_PASS)
+		section_caveats(&r);
+	report_add_paragraph(&r, sentences_join(story_figures(v)), STYLE_NONE);
+	summary_add_timeline(&r);
+	section_add(&r, SECTION_EXPECTATIONS);
+	(void)tree_add(&tree, BLOCK_FOLD, "Details");
+	tree_open(&tree);
+	summary_add_details(&r, tables);
+	tree_close(&tree);
+	tree_to_markdown(&tree, out);
+	tree_release(&tree);
+}

@@ -1,0 +1,21 @@
+/*
+ * summary.h - a run as one section of Markdown, for a job's summary or a page about many runs.
+ *
+ * Pure. Owner: the caller of the buffer, to which is appended. Threads: any. Fails: never.
+ */
+#ifndef REPORT_CI_SUMMARY_H
+#define REPORT_CI_SUMMARY_H
+
+#include "runner/report/loaded_run.h"
+
+/* The tables of a run's snapshots, in its order; none: an earlier version recorded it. Borrowed. */
+struct run_tables {
+	const struct description *at;
+	size_t len;
+};
+
+/* Question, setup, the answer in a paragraph, verdict, expectations. */
+void report_markdown(const struct findings *f, const struct verdicts *v,
+		     const struct run_tables *tables, struct strbuf *out);
+
+#endif

@@ -1,0 +1,34 @@
+/*
+ * writeup.h - a run as a document to hand in: Markdown with its charts beside it, in English or Russian.
+ * It has the set-up, the answers and conclusions; t->is_verbose adds all details.
+ *
+ * From findings only: what was not measured is not claimed. Where t->file is there already, what stands outside of its
+ * blocks is kept (blocks.h); its pictures, which belong into charts/, go to t->extras. Nothing is written.
+ * Threads: one. Fails: the file cannot be read, or its blocks are damaged.
+ */
+#ifndef REPORT_DOCUMENT_WRITEUP_H
+#define REPORT_DOCUMENT_WRITEUP_H
+
+#include "runner/report/loaded_run.h"
+
+report_fn writeup_md;
+
+/* blocks_merge() into the document at `file`, which need not exist. */
+int writeup_merge(const char *file, const char *fresh, struct strbuf *out, struct err *e);
+
+/* "charts/timeline.svg", of the second run (1) "charts/timeline-2.svg", of a step "charts/step-3.svg". Beside another file than
+ * report.md, they begin with its name: "charts/notes.svg", "charts/notes-step-3.svg". `step` 0: the timeline. Caller frees. */
+char *writeup_picture_name(const char *file, size_t run, size_t step);
+
+/* The same document as one HTML file for A4 paper, with its picture in it. */
+report_fn writeup_print;
+
+/* The same for converter.h. Their bytes differ from call to call. */
+report_fn writeup_pdf;
+report_fn writeup_docx;
+
+/* The timeline as a picture; needs gnuplot. */
+report_fn writeup_svg;
+report_fn writeup_png;
+
+#endif

@@ -1,0 +1,227 @@
+/* short.c - the last screen of a run: which sections it has, with their labels, and what gives way so that it fits. */
+#include "runner/report/text/text.h"
+
+#include "runner/analyse/common/record_names.h"
+#include "runner/report/sections/story.h"
+
+/* Of a terminal of 24, with a prompt below them. */
+enum { SCREEN_LINES = 23 };
+/* All of the screen of a scenario that has passed, at the usual width; what it may take to tell the outages of writing
+ * and reading; and the outages that it keeps in any case: at all, and of writing and reading. */
+enum { PASS_LINES = 38, PASS_LINES_MOST = 46, LEAST_OUTAGES = 2, LEAST_OF_CLIENTS = 3 };
+/* All of the screen of `check`, for up to CHECK_CLIENTS clients; and what each further one may add, and each sign of a cause. */
+enum { CHECK_LINES = 33, CHECK_CLIENTS = 3, CLIENT_LINES = 4, SIGN_LINES = 2 };
+
+/* What a screen may do without. Of two sets, the larger number is the better one. */
+enum { WITH_CLUSTER = 1, WITH_CLIENTS = 2, WITH_TIMELINE = 4, WITH_PATH = 8 };
+
+struct screen {
+	const char *dir;
+	bool is_check;
+	unsigned with;
+	struct sentences findings;
+	size_t n_shown, n_outages;
+	/* without predictions, the values of expectations, and events that the timeline shows */
+	bool is_terse;
+};
+
+static struct report short_report(const struct text *t, struct tree *to)
+{
+	return (struct report){t->f, t->v, LANG_EN, DETAIL_SCREEN, to, false};
+}
+
+static void short_add_section(const struct text *t, enum section_id id, struct tree *to)
+{
+	struct report r = short_report(t, to);
+
+	section_add(&r, id);
+}
+
+/* "records    2122 acknowledged" */
+static void short_print_sections(const struct text *t, bool is_terse)
+{
+	for (enum section_id id = 0; id < SECTION_COUNT; id++) {
+		if (id == SECTION_APPLICATION || id == SECTION_EXPECTATIONS ||
+		    id == SECTION_NEXT_STEPS ||
+		    (is_terse && (id == SECTION_AVAILABILITY || id == SECTION_ASKED)))
+			continue;
+		(void)tree_add_entry(t->tree, section_label(id), ENTRY_COLUMN, "");
+		tree_open(t->tree);
+		short_add_section(t, id, t->tree);
+		tree_close(t->tree);
+	}
+}
+
+/* Each has the label. */
+static void short_print_blocks(const struct text *t, const char *label,
+			       const struct tree *blocks, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		(void)tree_add_entry(t->tree, label, ENTRY_COLUMN, blocks->at[i].text);
+}
+
+static void short_print_notes(const struct text *t)
+{
+	struct tree notes = {0};
+	struct report r = short_report(t, &notes);
+
+	section_gaps(&r);
+	section_remarks(&r);
+	short_print_blocks(t, WARNING_TEXT("note"), &notes, notes.len);
+	tree_release(&notes);
+}
+
+/* A path is not wrapped, so that it can be copied. */
+static void short_print_files(const struct text *t, const struct screen *s)
+{
+	if (s->dir)
+		(void)tree_add(t->tree, BLOCK_RAW,
+			       "%-*s%s/report.html\n%-*skchaos report %s\n", ENTRY_COLUMN,
+			       "page", s->dir, ENTRY_COLUMN, "details", s->dir);
+	else if (s->is_check)
+		(void)tree_add_entry(t->tree, "details", ENTRY_COLUMN, "kchaos report");
+}
+
+static void short_print_proof(const struct text *t, const struct screen *s)
+{
+	char *name = NULL;
+
+	for (size_t i = 0; i < s->findings.len && !name; i++)
+		name = record_name(t->f->run, s->findings.at[i].example);
+	if (name)
+		(void)tree_add(t->tree, BLOCK_RAW, "%-*skchaos history %s%s%s\n",
+			       ENTRY_COLUMN, "proof", s->dir ? s->dir : "",
+			       s->dir ? " " : "", name);
+	free(name);
+}
+
+static void short_print_body(const struct text *t, const struct screen *s)
+{
+	const struct report r = short_report(t, t->tree);
+
+	/* The progress above has times in the same column. */
+	if (s->dir && !s->is_check)
+		tree_add_heading(t->tree, 1, "what happened", NULL);
+	section_story_within(&r, s->n_outages, !s->is_terse);
+	if (s->with & WITH_TIMELINE)
+		short_print_timeline(t, s->with & WITH_CLUSTER);
+	if (s->with & WITH_CLIENTS)
+		short_print_clients(t);
+	if (s->is_check && s->with & WITH_PATH)
+		short_print_paths(t);
+	short_print_sections(t, s->is_terse);
+	short_print_coverage(t);
+	short_print_notes(t);
+	short_print_files(t, s);
+	short_print_proof(t, s);
+	section_add(&r, SECTION_EXPECTATIONS);
+}
+
+static size_t screen_count_lines(const struct text *t, const struct screen *s,
+				 size_t width, bool with_body)
+{
+	struct strbuf text = STRBUF_INIT;
+	struct tree tree = {0};
+	const struct text trial = {t->f, t->v, t->plan, width, &tree};
+	size_t lines = 0;
+
+	if (with_body)
+		short_print_body(&trial, s);
+	text_verdict(&trial, NULL, &s->findings, s->n_shown);
+	tree_to_terminal(&tree, width, false, &text);
+	for (size_t i = 0; i < text.len; i++)
+		lines += text.buf[i] == '\n';
+	strbuf_release(&text);
+	tree_release(&tree);
+	return lines;
+}
+
+static size_t client_count_signs(const struct application_client *c)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < c->n_problems; i++)
+		n += c->problems[i].sign && !c->problems[i].is_risk;
+	return n;
+}
+
+/* Of `check` the whole screen must fit, of other runs the verdict and what follows it. */
+static bool screen_fits(const struct text *t, const struct screen *s)
+{
+	size_t most = SCREEN_LINES, clients = 0;
+
+	if (s->is_check) {
+		/* The line "page" is counted in any case, so a stored run shows the same. */
+		most = s->dir ? CHECK_LINES : CHECK_LINES - 1;
+		for (struct subject c = {0}; subject_next_client(t->f, &c);)
+			most += (++clients > CHECK_CLIENTS ? CLIENT_LINES : 0) +
+				SIGN_LINES * client_count_signs(c.client);
+	}
+	return screen_count_lines(t, s, t->width, s->is_check) <= most;
+}
+
+/* The same on every terminal, and for the stored run. */
+static bool screen_of_pass_fits(const struct text *t, struct screen s, size_t most)
+{
+	s.dir = NULL;
+	return screen_count_lines(t, &s, layout_columns(0), true) <= most;
+}
+
+/* Probes give way first, then details, then the outages of writing and reading. Actions never do. */
+static void screen_fit_pass(const struct text *t, struct screen *s)
+{
+	struct story all;
+
+	story_make(&all, t->f);
+	s->n_outages = all.n_outages;
+	while (s->n_outages > LEAST_OUTAGES &&
+	       s->n_outages > all.n_outages - all.n_of_probes &&
+	       !screen_of_pass_fits(t, *s, PASS_LINES))
+		s->n_outages--;
+	s->is_terse = !screen_of_pass_fits(t, *s, PASS_LINES);
+	while (s->is_terse && s->n_outages > LEAST_OF_CLIENTS &&
+	       !screen_of_pass_fits(t, *s, PASS_LINES_MOST))
+		s->n_outages--;
+	story_release(&all);
+}
+
+/* Findings give way last, from the least one up, each together with its first fix. */
+static void screen_fit(const struct text *t, struct screen *s)
+{
+	if (!s->is_check && t->v->overall == VERDICT_PASS)
+		screen_fit_pass(t, s);
+	while (s->is_check && s->with && !screen_fits(t, s))
+		s->with--;
+	while (s->n_shown > 2 && !screen_fits(t, s)) {
+		const struct sentence *cut = &s->findings.at[--s->n_shown];
+
+		if (cut->flags & SENTENCE_DETAIL && !(cut[-1].flags & SENTENCE_DETAIL))
+			s->n_shown--;
+	}
+}
+
+void report_text_short(const struct findings *f, const struct verdicts *v,
+		       const struct text_style *style, struct strbuf *out)
+{
+	struct tree tree = {0};
+	const struct text t = {f, v, &f->run->header.plan, layout_columns(style->width),
+			       &tree};
+	const struct report r = short_report(&t, &tree);
+	struct screen s = {style->dir,
+			   report_is_about_application(&r),
+			   WITH_PATH | WITH_TIMELINE | WITH_CLIENTS | WITH_CLUSTER,
+			   story_findings(f, v),
+			   0,
+			   STORY_OUTAGES,
+			   false};
+
+	s.n_shown = s.findings.len;
+	screen_fit(&t, &s);
+	if (s.dir && s.is_check)
+		(void)tree_add(&tree, BLOCK_RAW, "\n");
+	short_print_body(&t, &s);
+	text_verdict(&t, NULL, &s.findings, s.n_shown);
+	tree_to_terminal(&tree, t.width, style->colour, out);
+	sentences_release(&s.findings);
+	tree_release(&tree);
+}

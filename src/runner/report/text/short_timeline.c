@@ -1,0 +1,270 @@
+/* short_timeline.c - the timeline of the last screen: a line for each workload, program, group and topic. */
+#include "runner/report/text/text.h"
+
+#include "base/format.h"
+#include "base/mem.h"
+#include "base/utf8.h"
+#include "runner/report/render/phase_title.h"
+#include "runner/report/sections/story.h"
+#include "runner/report/sections/watch_story.h"
+#include "runner/report/sections/workload_story.h"
+#include "runner/report/timeline/char_timeline.h"
+
+enum {
+	LABEL_LEAST = 12, /* "smallest ISR" */
+
+	LABEL_MOST = 22,
+	AFTER_ROW = 14, /* "  ~19.60 s out" */
+};
+
+/* "checkout acks=all"; for consumers and requests, the operation. A long name stands alone. Caller frees. */
+static char *short_label(const struct text *t, size_t i)
+{
+	const struct workload_plan *w = &t->plan->workloads[i];
+	char *label = w->kind == WORKLOAD_PRODUCE
+			      ? xasprintf("%s acks=%s", w->name, acks_name(w->acks))
+			      : xasprintf("%s %s", w->name,
+					  operation_name(t->f->workloads[i].operation));
+
+	if (layout_width(label) > LABEL_MOST)
+		label[strlen(w->name)] = '\0';
+	return label;
+}
+
+static size_t short_label_width(const struct text *t)
+{
+	size_t widest = LABEL_LEAST;
+
+	for (size_t i = 0; i < t->plan->n_workloads; i++) {
+		char *label = short_label(t, i);
+		size_t width = layout_width(label);
+
+		widest = width > widest ? width : widest;
+		free(label);
+	}
+	for (size_t i = 0; i < watch_rows_count(t->f) && i < SCREEN_WORKLOADS; i++) {
+		struct timeline_row r = timeline_row_make(t->f, ROW_YOURS, i);
+		size_t width = layout_width(r.what.en) +
+			       (r.name ? 1 + layout_width(r.name) : 0);
+
+		widest = width > widest ? width : widest;
+		timeline_row_release(&r);
+	}
+	return widest < LABEL_MOST ? widest : LABEL_MOST;
+}
+
+/* Cuts the middle, because names such as those of retry topics differ at their end. */
+static void short_pad_name(struct strbuf *out, const char *label, size_t width)
+{
+	size_t all = layout_width(label);
+	const char *end = all > width ? label + utf8_skip(label, strlen(label),
+							  all - width / 3)
+				      : "";
+
+	layout_pad(out, label, width - layout_width(end));
+	strbuf_addstr(out, end);
+}
+
+/* A name that has no room gives way to its number, which is added to `key` unless the scenario has chosen it. */
+static void short_print_phase(const struct text *t, size_t phase, size_t room,
+			      struct strbuf *key, struct strbuf *out)
+{
+	const char *name = t->plan->phases[phase].name, *shown = name;
+	char *number = phase_number_text(t->plan, phase, LANG_EN);
+
+	if (layout_width(name) > room)
+		shown = layout_width(number) <= room ? number : "";
+	if (shown == number && !phases_have_own_numbers(t->plan, LANG_EN))
+		strbuf_addf(key, "%s%s %s", key->len ? "; " : "", number, name);
+	strbuf_addf(out, "|%s%*s", shown, (int)(room - layout_width(shown)), "");
+	free(number);
+}
+
+/* "|1  |one node down": each phase from the column that it begins in. */
+static void short_print_phases(const struct text *t, const struct char_timeline *s,
+			       size_t width, struct strbuf *key, struct strbuf *out)
+{
+	size_t at = 0;
+
+	layout_pad(out, "phase", width + 2);
+	for (size_t i = 0; i < t->plan->n_phases && t->f->phases[i].begun; i++) {
+		const struct phase_finding *p = &t->f->phases[i];
+		size_t from = (size_t)((p->begin_ns - t->f->begin_ns) / s->cell_ns);
+		size_t to = i + 1 < t->plan->n_phases && p[1].begun
+				    ? (size_t)((p[1].begin_ns - t->f->begin_ns) /
+					       s->cell_ns)
+				    : s->cells + AFTER_ROW;
+
+		if (from < at || to <= from)
+			continue;
+		strbuf_addf(out, "%*s", (int)(from - at), "");
+		short_print_phase(t, i, to - from - 1, key, out);
+		at = to;
+	}
+	layout_end_line(out);
+}
+
+/* "seconds  0    10    20": the clock of the lines above. */
+static void short_print_axis(const struct text *t, const struct char_timeline *s,
+			     size_t width, struct strbuf *out)
+{
+	struct strbuf axis = STRBUF_INIT;
+
+	char_timeline_axis(s, &axis);
+	layout_pad(out, "seconds", width + 2);
+	layout_pad(out, strbuf_text(&axis), s->cells + 2);
+	for (size_t i = 0; i < t->plan->n_workloads; i++)
+		if (setbacks_of_run(t->f, i).outage.ns) {
+			strbuf_addstr(out, "longest");
+			break;
+		}
+	layout_end_line(out);
+	strbuf_release(&axis);
+}
+
+static void short_print_row(const struct text *t, const struct char_timeline *s, size_t i,
+			    size_t width, struct strbuf *out)
+{
+	struct longest l = setbacks_of_run(t->f, i).outage;
+	char *label = short_label(t, i);
+
+	layout_pad(out, label, width);
+	strbuf_addstr(out, "  ");
+	char_timeline_row(s, ROW_WORKLOAD, i, out);
+	if (l.ns > 0)
+		strbuf_addf(out, "  " BAD_TEXT("%s out"),
+			    OUTAGE_TEXT(l.ns, l.bar_ns, OUTAGE_IN_COLUMN));
+	strbuf_addch(out, '\n');
+	free(label);
+}
+
+static void short_print_your_row(const struct text *t, const struct char_timeline *s,
+				 size_t i, size_t width, struct strbuf *out)
+{
+	struct subject of;
+	int64_t longest_ns = watch_of_row(t->f, i, &of)
+				     ? subject_longest_outage(t->f, &of).ns
+				     : 0;
+	struct timeline_row r = timeline_row_make(t->f, ROW_YOURS, i);
+	char *label = timeline_row_label(&r, LANG_EN);
+
+	short_pad_name(out, label, width);
+	strbuf_addstr(out, "  ");
+	char_timeline_row(s, ROW_YOURS, i, out);
+	if (longest_ns)
+		strbuf_addf(out, "  " BAD_TEXT("%s"),
+			    OUTAGE_TEXT(longest_ns, 0, OUTAGE_IN_COLUMN));
+	layout_end_line(out);
+	timeline_row_release(&r);
+	free(label);
+}
+
+static void short_mark_looks(const struct char_timeline *s, enum row_kind kind,
+			     bool is_drawn[LOOK_COUNT])
+{
+	for (size_t i = 0, shown = 0;
+	     i < timeline_rows_count(s->f, kind) && shown < SCREEN_WORKLOADS; i++) {
+		struct timeline_row r;
+
+		if (kind == ROW_WORKLOAD && s->f->workloads[i].perf)
+			continue;
+		r = timeline_row_make(s->f, kind, i);
+		for (size_t k = 0; k < s->cells; k++) {
+			const struct row_bar *b = char_timeline_bar(s, &r, k);
+
+			if (b)
+				is_drawn[b->look] = true;
+		}
+		timeline_row_release(&r);
+		shown++;
+	}
+}
+
+/* Without the states that a worse one hides in every column. */
+static struct legend short_legend(const struct char_timeline *s)
+{
+	struct legend all = {0}, drawn = {0};
+	bool is_drawn[LOOK_COUNT] = {false};
+
+	legend_add(&all, s->f, ROW_WORKLOAD);
+	legend_add(&all, s->f, ROW_YOURS);
+	short_mark_looks(s, ROW_WORKLOAD, is_drawn);
+	short_mark_looks(s, ROW_YOURS, is_drawn);
+	for (size_t i = 0; i < all.len; i++)
+		if (is_drawn[all.key[i].look])
+			drawn.key[drawn.len++] = all.key[i];
+	return drawn;
+}
+
+/* Below the rows, or farther left if one line is enough then. A key is never broken. */
+static void short_print_legend(const struct text *t, const struct char_timeline *s,
+			       size_t indent, struct strbuf *out)
+{
+	struct legend all = short_legend(s);
+	char *keys, *scale = xasprintf("%g s a column", ns_to_s(s->cell_ns));
+	size_t width, at;
+
+	keys = char_timeline_legend(&all, LANG_EN);
+	width = strlen(scale) + 2 + layout_width(keys);
+	if (indent + width > t->width && width <= t->width)
+		indent = t->width - width;
+	strbuf_addf(out, "%*s%s", (int)indent, "", scale);
+	at = indent + strlen(scale);
+	for (size_t i = 0; i < all.len; i++) {
+		free(keys);
+		keys = char_timeline_legend(&(struct legend){{all.key[i]}, 1}, LANG_EN);
+		at += 2 + layout_width(keys);
+		if (at > t->width) {
+			strbuf_addf(out, "\n%*s", (int)indent - 2, "");
+			at = indent + layout_width(keys);
+		}
+		strbuf_addf(out, "  %s", keys);
+	}
+	strbuf_addch(out, '\n');
+	free(scale);
+	free(keys);
+}
+
+static bool text_any_has_due_times(const struct text *t)
+{
+	for (size_t i = 0; i < t->plan->n_workloads; i++)
+		if (!t->f->workloads[i].perf)
+			return true;
+	return false;
+}
+
+void short_print_timeline(const struct text *t, bool with_cluster)
+{
+	size_t width = short_label_width(t), shown = 0, yours = watch_rows_count(t->f);
+	struct strbuf lines = STRBUF_INIT, key = STRBUF_INIT;
+	struct char_timeline s;
+
+	if ((!text_any_has_due_times(t) && !yours) || t->f->end_ns <= t->f->begin_ns)
+		return;
+	s = char_timeline_fit(t->f, t->width - width - 2 - AFTER_ROW);
+	if (s.cells == 0)
+		return;
+	short_print_axis(t, &s, width, &lines);
+	short_print_phases(t, &s, width, &key, &lines);
+	if (with_cluster)
+		short_print_cluster(&s, width, &lines);
+	for (size_t i = 0; i < t->plan->n_workloads; i++)
+		if (!t->f->workloads[i].perf && shown++ < SCREEN_WORKLOADS)
+			short_print_row(t, &s, i, width, &lines);
+	if (shown > SCREEN_WORKLOADS)
+		strbuf_addf(&lines, "and %zu more workloads\n", shown - SCREEN_WORKLOADS);
+	for (size_t i = 0; i < yours && i < SCREEN_WORKLOADS; i++)
+		short_print_your_row(t, &s, i, width, &lines);
+	if (yours > SCREEN_WORKLOADS)
+		strbuf_addf(&lines, "and %zu more of yours\n", yours - SCREEN_WORKLOADS);
+	short_print_legend(t, &s, width + 2, &lines);
+	(void)tree_add(t->tree, BLOCK_RAW, "%s\n", strbuf_text(&lines));
+	if (key.len) {
+		char *text = styled_of_plain(strbuf_text(&key));
+
+		(void)tree_add_entry(t->tree, "phases", ENTRY_COLUMN, text);
+		free(text);
+	}
+	strbuf_release(&key);
+	strbuf_release(&lines);
+}

@@ -1,0 +1,41 @@
+/*
+ * text.h - what the text report and the last screen share. Private to report/.
+ *
+ * Owner: report_text(), report_text_short(). Threads: one. Fails: never.
+ */
+#ifndef REPORT_TEXT_TEXT_H
+#define REPORT_TEXT_TEXT_H
+
+#include "runner/report/sections/section_list.h"
+#include "runner/report/text/text_report.h"
+#include "runner/report/timeline/char_timeline.h"
+
+enum { INDENT = 2 };
+
+struct text {
+	const struct findings *f;
+	const struct verdicts *v;
+	const struct plan *plan;
+	size_t width;
+	struct tree *tree;
+};
+
+/* The verdict behind an empty line, and the first `n` of its findings and fixes. `name`: of the scenario, or NULL. */
+void text_verdict(const struct text *t, const char *name,
+		  const struct sentences *findings, size_t n);
+
+#define TEXT_PARAGRAPH(t, ...) (void)tree_add((t)->tree, BLOCK_ITEM, __VA_ARGS__)
+
+/* short_timeline.c */
+void short_print_timeline(const struct text *t, bool with_cluster);
+
+/* short_cluster.c */
+void short_print_cluster(const struct char_timeline *s, size_t label_width,
+			 struct strbuf *out);
+
+/* short_application.c: a line for each client; the phases of the losses, and what was not tried or seen. */
+void short_print_paths(const struct text *t);
+void short_print_clients(const struct text *t);
+void short_print_coverage(const struct text *t);
+
+#endif

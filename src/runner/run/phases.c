@@ -1,0 +1,531 @@
+/*
+ * phases.c - runs the phases and their actions.
+ *
+ * Invariants:
+ * - Phases run in their order, and so do the actions of a phase: one starts when the one before has returned.
+ * - A phase that has begun gets an event for its end, with the reason, also if it is interrupted or left out.
+ * - A failed action or an expired `until` does not end the run. It is recorded, and later faults may be withheld
+ *   (fault/known_faults.h). Only what running_tick() or a step between two phases reports returns -1.
+ * - The observer learns of an action's effect before its event is queued, so no condition holds by an older answer.
+ * - Actions have threads of their own, and only the main thread writes their events.
+ * - Nothing is reverted here: teardown.c does that, however this loop ends.
+ */
+#include "runner/run/running.h"
+
+#include "base/format.h"
+#include "base/log.h"
+#include "base/mem.h"
+#include "base/strbuf.h"
+#include "external/run/run_health.h"
+#include "model/run/health.h"
+#include "model/run/watched.h"
+#include "runner/fault/known_faults.h"
+
+/* A greater delay of an action is noted. */
+#define LATE_NS (100 * NS_PER_MS)
+
+#define ANSWERS_NS (1500 * NS_PER_MS)
+
+/* What a condition gets after SIGTERM. Kubernetes kills after 30 s. */
+#define FINISH_NS (3 * NS_PER_S)
+
+struct action_task {
+	struct action_ctx ctx;
+	const struct action_plan *plan;
+	struct rng rng;
+	struct action_result result;
+	struct err err;
+	int rc;
+};
+
+static void phase_action_thread(void *arg)
+{
+	struct action_task *t = arg;
+
+	t->rc = action_run(action_find(t->plan->kind), &t->ctx, t->plan, &t->result,
+			   &t->err);
+}
+
+/* ---- what actions need of the run; `arg` is the running scenario ---- */
+
+static void phase_copy_view(void *arg, struct view *out)
+{
+	observer_view(((struct running_scenario *)arg)->observer, out);
+}
+
+static int64_t phase_time_from_wall(void *arg, int32_t node, int64_t wall_ns)
+{
+	const struct running_scenario *r = arg;
+
+	return r->engine ? engine_watch_place(r->engine, node, wall_ns)
+			 : clock_from_wall(&r->clock, wall_ns);
+}
+
+static void phase_post_event(void *arg, const struct event *ev)
+{
+	struct running_scenario *r = arg;
+	bool may_cut;
+
+	if (event_outdates_answers(ev, &may_cut))
+		observer_note_action(r->observer, may_cut);
+	if (ev->kind == EVENT_ACTION && ev->step == STEP_FAILED &&
+	    !(ev->code && strcmp(ev->code, code_text(CODE_WITHHELD)) == 0))
+		deviation_note(&r->deviation, ev->name);
+	event_queue_put(&r->queue, ev);
+}
+
+static void phase_undo_at(void *arg, const struct deferred_undo *l)
+{
+	timed_add(&((struct running_scenario *)arg)->timed, l);
+}
+
+static int phase_add_load(void *arg, const char *workload, int64_t rate_mps,
+			  int64_t from_ns, int64_t until_ns, struct err *e)
+{
+	return load_add(((struct running_scenario *)arg)->load, workload, rate_mps,
+			from_ns, until_ns, e);
+}
+
+static int phase_change_clients(void *arg, const struct client_change *change,
+				struct strbuf *done, int64_t *at_ns, struct err *e)
+{
+	return load_change_clients(((struct running_scenario *)arg)->load, change, done,
+				   at_ns, e);
+}
+
+static int phase_running_members(void *arg, const char *workload)
+{
+	return load_running_members(((struct running_scenario *)arg)->load, workload);
+}
+
+static bool phase_is_unresponsive(void *arg, const struct ids *nodes)
+{
+	const struct running_scenario *r = arg;
+
+	for (size_t i = 0; r->engine && i < nodes->len; i++)
+		if (engine_watch_is_unresponsive(r->engine, nodes->id[i]))
+			return true;
+	return false;
+}
+
+static void action_task_init(struct action_task *t, struct running_scenario *r, int phase,
+			     int action)
+{
+	char *actor = xasprintf("action %d/%d", phase, action);
+
+	*t = (struct action_task){.plan = &r->plan->phases[phase].actions[action]};
+	rng_init(&t->rng, r->plan->seed, actor);
+	free(actor);
+	t->ctx = (struct action_ctx){.cluster = r->cluster,
+				     .topology = r->topology,
+				     .plan = r->plan,
+				     .clock = &r->clock,
+				     .journal = r->journal,
+				     .node_labels = &r->node_labels,
+				     .rng = &t->rng,
+				     .cancel = &r->cancel,
+				     .interrupt = &r->signals.has_ended_phase,
+				     .phase = phase,
+				     .action = action,
+				     .next_action = &r->next_action,
+				     .deviation = &r->deviation,
+				     .arg = r,
+				     .copy_view = phase_copy_view,
+				     .time_from_wall = phase_time_from_wall,
+				     .emit = phase_post_event,
+				     .undo_at = phase_undo_at,
+				     .add_load = phase_add_load,
+				     .change_clients = phase_change_clients,
+				     .running_members = phase_running_members,
+				     .client_services = running_client_services,
+				     .copy_traffic = running_copy_traffic,
+				     .log_second_instance = running_log_second_instance};
+}
+
+/* From such a phase on, the run only watches, so that a signal need not discard the verdict. */
+static bool phase_may_finish(const struct running_scenario *r)
+{
+	const struct phase_plan *ph = &r->plan->phases[r->phase];
+
+	return ph->is_interruptible && plan_only_watches(r->plan) &&
+	       running_has_acted(r) &&
+	       (!ph->n_actions || (ph->n_actions == 1 && !ph->actions->at_ns));
+}
+
+static void previous_action_update(struct previous_action *p, const struct action_task *t)
+{
+	if (action_traits(t->plan->kind) & ACTION_IS_HARMLESS)
+		return;
+	p->plan = t->rc == 0 ? t->plan : NULL;
+	ids_release(&p->nodes);
+	ids_copy(&p->nodes, &t->result.nodes);
+}
+
+/* The phase gets its whole time afterwards. 1: all work is done. */
+static int phase_drain_before(struct running_scenario *r, const struct action_plan *a,
+			      struct err *e)
+{
+	bool replays = action_traits(a->kind) & ACTION_REPLAYS;
+	int64_t from_ns = clock_now(&r->clock);
+	int is_drained;
+
+	running_stage(r, "the requests pause until the application has done its work");
+	running_pause_requests(r);
+	is_drained = running_drain(r, replays ? DRAIN_FOR_REPLAY : DRAIN_FOR_POISON, e);
+	r->phase_begin_ns += clock_now(&r->clock) - from_ns;
+	return is_drained;
+}
+
+/* -1 only if the run must stop; a failed action is in the record, and makes the phase inconclusive. */
+static int phase_run_action(struct running_scenario *r, int phase, int action,
+			    struct previous_action *previous, struct err *e)
+{
+	atomic_bool *cancel = phase_may_finish(r) ? &r->signals.must_finish : &r->cancel;
+	unsigned traits = action_traits(r->plan->phases[phase].actions[action].kind);
+	bool pauses = traits & ACTION_REPLAYS ||
+		      (traits & ACTION_POISONS && plan_start_phase(r->plan) >= 0);
+	struct action_task t;
+	int rc = 0;
+
+	action_task_init(&t, r, phase, action);
+	t.ctx.cancel = cancel;
+	t.ctx.previous = t.plan->n_inner ? NULL : previous;
+	running_note_action(r, t.plan);
+	if (pauses || traits & ACTION_POISONS)
+		rc = pauses ? phase_drain_before(r, t.plan, e)
+			    : running_save_arrivals(r, e);
+	if (rc < 0)
+		return -1;
+	t.ctx.is_drained = rc > 0;
+	r->is_poisoned |= (traits & ACTION_POISONS) != 0;
+	rc = running_call(r, phase_action_thread, &t, cancel, e);
+	if (pauses)
+		running_resume_requests(r);
+	if (t.rc < 0 && !r->is_cut_short)
+		log_warning(CODE_ACTION_FAILED, "run",
+			    "action '%s': %s; the run cannot pass", t.plan->kind,
+			    t.err.msg);
+	if (t.plan->label && t.rc == 0)
+		node_labels_set(&r->node_labels, t.plan->label, &t.result.nodes);
+	previous_action_update(previous, &t);
+	action_result_release(&t.result);
+	return rc;
+}
+
+static bool until_holds(struct running_scenario *r, const struct until_plan *u,
+			int64_t since_ns, struct strbuf *seen)
+{
+	if (health_is_condition(u->kind))
+		return running_health_holds(r, u, since_ns, seen);
+	if (strcmp(u->kind, "written") == 0) /* no state of the cluster */
+		return load_written(r->load, u->want, seen);
+	if (strcmp(u->kind, "served") == 0)
+		return load_served(r->load, u->want, seen);
+	if (strcmp(u->kind, "clients") == 0)
+		return strcmp(u->want, "started") == 0
+			       ? running_clients_have_started(r, seen)
+			       : running_clients_are_served(r, seen);
+	if (watched_is_condition(u->kind))
+		return running_traffic_holds(r, u->kind, u->want, seen);
+	return running_holds(r, u->kind, u->want, seen);
+}
+
+static bool phase_is_ended_by_signal(const struct running_scenario *r)
+{
+	return atomic_load(&r->signals.has_ended_phase) ||
+	       atomic_load(&r->signals.must_finish);
+}
+
+static int phase_wait_time(struct running_scenario *r, int64_t end_ns, struct err *e)
+{
+	const int64_t step_ns = 200 * NS_PER_MS;
+
+	while ((atomic_load(&r->signals.may_end_phase) ||
+		atomic_load(&r->signals.may_finish)) &&
+	       !phase_is_ended_by_signal(r) && clock_now(&r->clock) + step_ns < end_ns)
+		if (running_wait_until(r, clock_now(&r->clock) + step_ns, e) < 0)
+			return -1;
+	return phase_is_ended_by_signal(r) ? 0 : running_wait_until(r, end_ns, e);
+}
+
+static void phase_note_timeout(struct running_scenario *r, const struct phase_plan *ph,
+			       const char *seen)
+{
+	log_warning(CODE_PHASE_IN_VAIN, "run",
+		    "phase '%s': the condition was not met within %g s: %s", ph->name,
+		    ns_to_s(ph->until.timeout_ns), seen);
+	running_note_timeout(r);
+	if (until_is_assumed(&ph->until)) {
+		deviation_note(&r->deviation, "wait");
+		r->has_timed_out = true;
+	}
+}
+
+static int phase_wait_condition(struct running_scenario *r, const struct phase_plan *ph,
+				int64_t deadline, enum fact_id *why, struct err *e)
+{
+	int64_t since_ns = clock_now(&r->clock);
+	struct strbuf seen = STRBUF_INIT;
+	int rc = 0;
+
+	*why = FACT_UNTIL;
+	while (rc == 0 && *why == FACT_UNTIL &&
+	       !until_holds(r, &ph->until, since_ns, &seen)) {
+		int64_t now_ns = clock_now(&r->clock);
+
+		if (now_ns >= deadline) {
+			*why = FACT_TIMEOUT;
+			phase_note_timeout(r, ph, strbuf_text(&seen));
+		} else if (running_health_gives_up(r, &ph->until, since_ns)) {
+			*why = FACT_GIVEN_UP;
+		} else if (atomic_load(&r->signals.must_finish) &&
+			   now_ns - since_ns > FINISH_NS) {
+			*why = FACT_CUT_SHORT;
+		} else {
+			running_rehearse(r);
+			running_tell_wait(r, strbuf_text(&seen), deadline);
+			rc = running_wait_until(r, now_ns + 50 * NS_PER_MS, e);
+		}
+		strbuf_clear(&seen);
+	}
+	strbuf_release(&seen);
+	return rc;
+}
+
+/* Waits for the phase's end: its time, or its condition. *why: how it ended. */
+static int phase_wait_end(struct running_scenario *r, const struct phase_plan *ph,
+			  enum fact_id *why, struct err *e)
+{
+	int64_t deadline = r->phase_begin_ns + ph->until.timeout_ns;
+
+	if (ph->settles) {
+		if (running_await_failover(r, ph, e) < 0)
+			return -1;
+		deadline = clock_now(&r->clock) + ph->until.timeout_ns;
+	}
+	if (!ph->until.kind) {
+		int rc = phase_wait_time(r, r->phase_begin_ns + ph->for_ns, e);
+
+		*why = !ph->is_interruptible && phase_is_ended_by_signal(r)
+			       ? FACT_CUT_SHORT
+			       : FACT_TIME;
+		return rc < 0 ? -1 : running_await_programs(r, ph, deadline, e);
+	}
+	load_watch_served(r->load);
+	running_begin_traffic_wait(r);
+	/* Slow brokers must not use up the time of the clients. */
+	if (strcmp(ph->until.kind, "clients") == 0) {
+		deadline = clock_now(&r->clock) + ph->until.timeout_ns;
+		running_await_clients(r, ph->until.timeout_ns);
+	}
+	/* The actions may have used up the time, and their effect has yet to be asked for. */
+	if (ph->n_actions && deadline < clock_now(&r->clock))
+		deadline = clock_now(&r->clock) + ANSWERS_NS;
+	if (phase_wait_condition(r, ph, deadline, why, e) < 0)
+		return -1;
+	return *why == FACT_UNTIL ? running_await_programs(r, ph, deadline, e) : 0;
+}
+
+static void phase_record_begin(struct running_scenario *r, int phase)
+{
+	struct event ev = EVENT(PHASE, clock_now(&r->clock));
+
+	ev.phase = phase;
+	ev.up = true;
+	ev.text = r->plan->phases[phase].name;
+	running_event(r, &ev);
+}
+
+/* Takes `why`. */
+static void phase_record_end(struct running_scenario *r, int phase, struct fact why)
+{
+	struct event ev = EVENT(PHASE, clock_now(&r->clock));
+
+	ev.phase = phase;
+	event_set_fact(&ev, why);
+	running_event(r, &ev);
+	event_release(&ev);
+}
+
+/* Actions run one after the other, so a slow one delays the next. */
+static void note_late(struct running_scenario *r, int phase, const struct action_plan *a)
+{
+	int64_t late = clock_now(&r->clock) - (r->phase_begin_ns + a->at_ns);
+
+	if (late > LATE_NS)
+		running_note(r, FACT(ACTION_LATE, a->kind, r->plan->phases[phase].name,
+				     DURATION_TEXT(a->at_ns), DURATION_TEXT(late)));
+}
+
+static int phase_run_actions(struct running_scenario *r, int phase, struct err *e)
+{
+	const struct phase_plan *ph = &r->plan->phases[phase];
+	struct previous_action previous = {0};
+	int rc = 0;
+
+	for (size_t i = 0; rc == 0 && i < ph->n_actions; i++) {
+		int64_t at = ph->actions[i].at_ns;
+
+		if (at > 0)
+			rc = running_wait_until(r, r->phase_begin_ns + at, e);
+		if (rc == 0 && at > 0)
+			note_late(r, phase, &ph->actions[i]);
+		if (rc == 0)
+			rc = phase_run_action(r, phase, (int)i, &previous, e);
+	}
+	ids_release(&previous.nodes);
+	return rc;
+}
+
+static int phase_check_optional(struct running_scenario *r, int phase, struct err *why)
+{
+	struct action_task t;
+
+	for (size_t i = 0; i < r->plan->phases[phase].n_actions; i++) {
+		const struct action_row *row;
+
+		action_task_init(&t, r, phase, (int)i);
+		row = action_find(t.plan->kind);
+		if (action_possible(&t.ctx, t.plan, why) < 0 ||
+		    (row->has_subject && row->has_subject(&t.ctx, t.plan, why) < 0))
+			return -1;
+	}
+	return 0;
+}
+
+/* True: it was recorded as a phase without a length. */
+static bool phase_leave_out(struct running_scenario *r, int phase)
+{
+	const struct phase_plan *ph = &r->plan->phases[phase];
+	struct err why = {0};
+
+	if (!ph->is_optional || phase_check_optional(r, phase, &why) == 0 ||
+	    why.kind == ERR_INTERRUPTED)
+		return false;
+	running_stage(r, "phase %d/%zu: %s is left out: %s", phase + 1, r->plan->n_phases,
+		      ph->name, why.msg);
+	phase_record_begin(r, phase);
+	load_enter_phase(r->load, phase);
+	phase_record_end(r, phase, FACT(LEFT_OUT, why.msg));
+	return true;
+}
+
+static int phase_run(struct running_scenario *r, int phase, struct err *e)
+{
+	const struct phase_plan *ph = &r->plan->phases[phase];
+	enum fact_id why = FACT_INTERRUPTED;
+	int rc;
+
+	if (phase == 0 && running_find_paths(r, -1, e) < 0)
+		return -1;
+	atomic_store(&r->signals.may_end_phase, ph->is_interruptible);
+	r->phase = phase;
+	if (r->opts->verifies_if_interrupted &&
+	    (size_t)phase == plan_first_fault_phase(r->plan))
+		atomic_store(&r->signals.may_skip_phases, true);
+	if (phase_may_finish(r) && !atomic_load(&r->signals.must_finish))
+		atomic_store(&r->signals.may_finish, true);
+	atomic_store(&r->next_action, (int)ph->n_actions);
+	r->stage = "finishing";
+	r->phase_begin_ns = clock_now(&r->clock);
+	r->phase_end_ns = ph->until.kind || ph->settles ? NEVER
+							: r->phase_begin_ns + ph->for_ns;
+	phase_record_begin(r, phase);
+	running_stage(r, "phase %d/%zu: %s%s", phase + 1, r->plan->n_phases, ph->name,
+		      ph->is_interruptible && !ph->n_actions
+			      ? " (Ctrl-C ends it, and gives the verdict)"
+			      : "");
+	running_measure_contention(r);
+	load_enter_phase(r->load, phase);
+	observer_snapshot(r->observer);
+	snapshots_take(r->snapshots, phase);
+	rc = phase_run_actions(r, phase, e);
+	if (rc == 0 && r->plan->n_programs)
+		load_rerun_programs(r->load);
+	if (rc == 0)
+		rc = phase_wait_end(r, ph, &why, e);
+	atomic_store(&r->signals.may_end_phase, false);
+	atomic_store(&r->signals.has_ended_phase, false);
+	if (rc == 0)
+		rc = running_end_rehearsal(r, why, e);
+	if (rc < 0)
+		why = e->code == CODE_CLUSTER_REMOVED ? FACT_CLUSTER_REMOVED
+						      : FACT_INTERRUPTED;
+	r->has_missed_until = why != FACT_UNTIL;
+	phase_record_end(r, phase, fact_new(why, NULL));
+	return rc;
+}
+
+int running_check_actions(struct running_scenario *r, struct err *e)
+{
+	struct action_task t;
+
+	for (size_t i = 0; i < r->plan->n_phases; i++)
+		for (size_t k = 0; k < r->plan->phases[i].n_actions; k++) {
+			action_task_init(&t, r, (int)i, (int)k);
+			if (!r->plan->phases[i].is_optional &&
+			    action_possible(&t.ctx, t.plan, e) < 0)
+				return err_wrap(
+					e,
+					"action '%s' (%s:%d) is not possible on this cluster",
+					t.plan->kind, r->plan->file, t.plan->line);
+		}
+	return 0;
+}
+
+static bool running_ends_early(const struct running_scenario *r)
+{
+	return r->is_overloaded || (r->has_timed_out && r->opts->ends_at_timeout);
+}
+
+static int phase_follow_up(struct running_scenario *r, int phase, struct err *e)
+{
+	if (running_checks(r, phase, e) < 0)
+		return -1;
+	running_check_served(r, phase);
+	if (running_check_invariants(r, phase, e) < 0)
+		return -1;
+	return r->is_overloaded ? 0 : running_await_user(r, phase, e);
+}
+
+int running_phases(struct running_scenario *r, struct err *e)
+{
+	int n = r->opts->rehearses ? plan_start_phase(r->plan) + 1
+				   : (int)r->plan->n_phases;
+	int rc;
+
+	r->timed = (struct timed){.cluster = r->cluster,
+				  .journal = r->journal,
+				  .clock = &r->clock,
+				  .arg = r,
+				  .emit = phase_post_event,
+				  .is_unresponsive = phase_is_unresponsive,
+				  .change_clients = phase_change_clients};
+	timed_begin(&r->timed);
+	r->has_timed = true;
+	rc = running_check_invariants(r, NO_PHASE, e);
+	for (int i = 0; rc == 0 && !running_ends_early(r) && i < n; i++) {
+		rc = running_raise_later_topics(r, i, e);
+		if (rc == 0 && i > 0 && plan_is_baseline(r->plan, i - 1))
+			rc = running_check_reach(r, false, e);
+		running_note_working(r, i);
+		if (rc == 0 && phase_leave_out(r, i))
+			continue;
+		if (rc == 0)
+			rc = phase_run(r, i, e);
+		if (rc == 0)
+			rc = phase_follow_up(r, i, e);
+	}
+	atomic_store(&r->signals.may_skip_phases, false);
+	if (rc < 0 && r->is_cut_short && !signals_seen(&r->signals)) {
+		running_stage(
+			r,
+			"interrupted: verifying what was sent so far; Ctrl-C again ends that");
+		*e = (struct err){0};
+		rc = 0;
+	}
+	observer_snapshot(r->observer);
+	snapshots_take(r->snapshots, (int)r->plan->n_phases);
+	r->phase = NO_PHASE;
+	return rc;
+}
