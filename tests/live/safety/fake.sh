@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../../.." || exit 3
 unit=${BUILD:-build/release}/unit
 export KCHAOS_TORTURE_CALLS=${CALLS:-even} KCHAOS_KILLS=${KILLS:-100}
 
-for suite in fault/module_torture fault/module_torture_kill; do
+for suite in runner/fault/module_torture runner/fault/module_torture_kill; do
 	out=$(CK_RUN_SUITE=$suite "$unit" 2>/dev/null)
 	rc=$?
 	echo "$out" | sed -n 's/^torture: /# /p'
