@@ -12,7 +12,7 @@
 #define ARRAY_LEN(a)           (sizeof(a) / sizeof((a)[0]))
 
 /* Defines a function that runs before main(), so that a file can add its rows to the table of another module. */
-#define AT_START(name) [[gnu::constructor]] static void name(void)
+#define BEFORE_MAIN(name) [[gnu::constructor]] static void name(void)
 
 #define NS_PER_US   INT64_C(1000)
 #define NS_PER_MS   INT64_C(1000000)
