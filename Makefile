@@ -63,23 +63,12 @@ endif
 # pkg-config is silent here, because `make setup` may have yet to install the packages. See the rule for `flags`.
 CFLAGS_ALL  := $(STD) $(WARN) $(FLAGS_$(MODE)) -pipe -pthread $(RDKAFKA_CFLAGS) $(shell $(PKG_CONFIG) --cflags $(PKGS) 2>/dev/null) $(CFLAGS)
 LDFLAGS_ALL := $(FLAGS_$(MODE)) $(LINK_$(MODE)) -pthread $(LDFLAGS)
-libs_of      = $(RDKAFKA_LIBS) $(shell $(PKG_CONFIG) --libs $(1) 2>/dev/null) -lm
-# On Linux os_late.c loads two libraries at their first call, which halves the time of a short command. It needs the names
-# of their files. Packages are linked with the two, because their tools read from the program what it needs.
-LATESRC     := src/base/os_late.c
-soname       = $(shell folder=$$($(PKG_CONFIG) --variable=libdir $(1) 2>/dev/null); \
-                 objdump -p "$$folder/$(1).so" 2>/dev/null | sed -n 's/^ *SONAME *//p')
-ifeq ($(OS) $(MODE),linux release)
-LATE_CURL   := $(call soname,libcurl)
-LATE_PCAP   := $(call soname,libpcap)
-LATE        := $(and $(LATE_CURL),$(LATE_PCAP),$(OBJECTS)/$(LATESRC:.c=.o))
-endif
-LIBS        := $(if $(LATE),$(call libs_of,$(filter-out libcurl libpcap,$(PKGS))) -ldl,$(call libs_of,$(PKGS)))
+LIBS        := $(RDKAFKA_LIBS) $(shell $(PKG_CONFIG) --libs $(PKGS) 2>/dev/null) -lm
 
 # below FOLDERS,PATTERN : the files at any depth
 below    = $(sort $(foreach d,$(wildcard $(1)),$(shell find $(d) -name node_modules -prune -o -type f -name '$(2)' -print)))
 ALLSRC  := $(call below,src,*.c)
-SRC     := $(filter-out src/base/os_$(OTHEROS).c $(LATESRC),$(ALLSRC))
+SRC     := $(filter-out src/base/os_$(OTHEROS).c,$(ALLSRC))
 ASSETS  := build/page/assets.c
 BUILDID := build/build_id.c
 LIBSRC  := $(filter-out src/cli/main.c,$(SRC)) $(ASSETS) $(BUILDID)
@@ -113,9 +102,6 @@ link     = mkdir -p $(@D); $(if $(V),,[ ! -t 2 ] || printf '\033[K' >&2;) $(CC) 
 .DELETE_ON_ERROR:
 
 all: $(RDKAFKA:%=%/libs) $(BUILD)/kchaos ## build the program (MODE=release|debug|asan|tsan|cov; PORTABLE=1: as on macOS)
-
-$(addprefix $(BUILD)/,kchaos unit many_reports without_rule bench_analyse bench_ids bench_load bench_scale): $(LATE)
-build/package/kchaos build/package/kchaos-bundled: LIBS := $(call libs_of,$(PKGS))
 
 # Packages link the same objects without symbols. RPATH, unlike RUNPATH, also holds for the libraries of libraries.
 build/package/kchaos: LDFLAGS_ALL += -s
@@ -166,7 +152,6 @@ levelled = $(patsubst -O2,$(level),$(CFLAGS_ALL))
 # A unit test runs once, so optimising it costs more than it saves. gcov counts no lines of tests.
 $(OBJECTS)/tests/unit/%.o: levelled = $(filter-out -O% -D_FORTIFY_SOURCE=2 --coverage,$(CFLAGS_ALL))
 $(OBJECTS)/tests/support/%.o: levelled = $(filter-out --coverage,$(CFLAGS_ALL:-O2=-O1))
-$(LATE): levelled += -DLATE_CURL='"$(LATE_CURL)"' -DLATE_PCAP='"$(LATE_PCAP)"'
 $(call obj,$(ASSETS)): levelled += --embed-dir=.
 cflags   = $(if $(filter $@,$(KAFKAOBJ)),$(levelled),$(subst $(RDKAFKA_CFLAGS),,$(levelled)))
 compile  = mkdir -p $(@D); $(call progress,$(words $(STEPS) .): $*) $(MALLOC) $(CC) $(cflags) -MMD -MP -c -o $@ $<
@@ -464,4 +449,4 @@ clean:                                  ## remove build/
 help:                                   ## this list
 	@awk -F ':.*## ' '/^[a-z_.-]*:.*## / {printf "  %-22s%s\n", $$1, $$2}' Makefile
 
--include $(patsubst %.o,%.d,$(call obj,$(SRC) $(LATESRC) $(ASSETS) $(TESTSRC) $(FUZZSRC) $(FUZZKIT) $(BENCHSRC) $(TOOLSRC)))
+-include $(patsubst %.o,%.d,$(call obj,$(SRC) $(ASSETS) $(TESTSRC) $(FUZZSRC) $(FUZZKIT) $(BENCHSRC) $(TOOLSRC)))
