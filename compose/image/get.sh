@@ -5,8 +5,6 @@
 #	get.sh          present, or an equivalent built here: silent; else pulls it; else builds one
 #	get.sh --print  the same, and prints on stdout the name or id to use
 #
-# Where the default has to be built, so are the defaults of earlier releases, which users' files name.
-#
 # Exit 3: there is none and none can be had.
 set -euo pipefail
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
@@ -14,12 +12,10 @@ PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 version=$(cat "$here/VERSION")
 readonly here version
-readonly default=apache/kafka:$version
-readonly wanted=${KAFKA_IMAGE:-$default}
+readonly wanted=${KAFKA_IMAGE:-apache/kafka:$version}
 readonly tag=${wanted##*:}
 readonly built=kchaos/kafka:$tag
 readonly patience=20 limit=900
-readonly earlier_defaults=(4.3.1)
 
 say() { printf 'image: %s\n' "$*" >&2; }
 
@@ -84,14 +80,6 @@ found() {
 	fi
 }
 
-build_earlier_defaults() {
-	local one
-	for one in "${earlier_defaults[@]}"; do
-		is_present "apache/kafka:$one" || KAFKA_VERSION=$one "$here/build.sh" ||
-			say "warning: files that name apache/kafka:$one cannot run here; next step: KAFKA_VERSION=$one $here/build.sh"
-	done
-}
-
 get() {
 	"$here/../host/engine.sh"
 	if found; then return; fi
@@ -103,7 +91,6 @@ get() {
 		fail "cannot get $wanted: it can neither be found nor pulled, and building an equivalent needs Debian or Ubuntu; next step: check the network and 'docker login', or 'docker load' it"
 	else
 		KAFKA_VERSION=$tag "$here/build.sh"
-		if [ "$wanted" = "$default" ]; then build_earlier_defaults; fi
 		echo "$built"
 	fi
 }
