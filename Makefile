@@ -35,8 +35,10 @@ WARN    += -Wlogical-op -Wduplicated-cond -Wduplicated-branches -Wformat-overflo
 endif
 WARN    += $(if $(WERROR),-Werror)
 
-HARDEN  := -fstack-protector-strong -fPIE
-FLAGS_release := -O2 -D_FORTIFY_SOURCE=2 $(HARDEN)
+# LEVEL differs between folders; see the compile rules. A second definition of _FORTIFY_SOURCE would be a warning.
+LEVEL   := -O1
+FORTIFY := $(if $(findstring _FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS)),,-D_FORTIFY_SOURCE=2)
+FLAGS_release  = $(LEVEL) $(FORTIFY) -fstack-protector-strong -fPIE
 FLAGS_debug   := -DKCHAOS_STRICT -O0 -g3
 FLAGS_asan    := -DKCHAOS_STRICT -Og -g3 -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 FLAGS_tsan    := -DKCHAOS_STRICT -Og -g3 -fsanitize=thread -fno-omit-frame-pointer
@@ -61,9 +63,14 @@ RDKAFKA_LIBS   := @$(RDKAFKA)/libs$(if $(filter tsan,$(MODE)),-shared)
 endif
 
 # pkg-config is silent here, because `make setup` may have yet to install the packages. See the rule for `flags`.
-CFLAGS_ALL  := $(STD) $(WARN) $(FLAGS_$(MODE)) -pipe -pthread $(RDKAFKA_CFLAGS) $(shell $(PKG_CONFIG) --cflags $(PKGS) 2>/dev/null) $(CFLAGS)
-LDFLAGS_ALL := $(FLAGS_$(MODE)) $(LINK_$(MODE)) -pthread $(LDFLAGS)
+PKG_CFLAGS  := $(shell $(PKG_CONFIG) --cflags $(PKGS) 2>/dev/null)
 LIBS        := $(RDKAFKA_LIBS) $(shell $(PKG_CONFIG) --libs $(PKGS) 2>/dev/null) -lm
+# CPPFLAGS, CFLAGS and LDFLAGS are the user's. They come last, so they win. The compile rules set MODE_FLAGS and OWN_FLAGS.
+MODE_FLAGS   = $(FLAGS_$(MODE))
+OWN_FLAGS   :=
+cflags       = $(STD) $(WARN) $(MODE_FLAGS) -pipe -pthread $(PKG_CFLAGS) $(OWN_FLAGS) $(CPPFLAGS) $(CFLAGS)
+CFLAGS_ALL  := $(RDKAFKA_CFLAGS) $(cflags)
+LDFLAGS_ALL := $(MODE_FLAGS) $(LINK_$(MODE)) -pthread $(CFLAGS) $(LDFLAGS)
 
 # below FOLDERS,PATTERN : the files at any depth
 below    = $(sort $(foreach d,$(wildcard $(1)),$(shell find $(d) -name node_modules -prune -o -type f -name '$(2)' -print)))
@@ -135,31 +142,34 @@ FUZZERS := $(patsubst tests/generated/fuzz/%.c,$(BUILD)/%,$(FUZZSRC))
 $(FUZZERS): $(BUILD)/%: $(OBJECTS)/tests/generated/fuzz/%.o $(call obj,$(LIBSRC) $(FUZZKIT))
 	$(Q)$(link) -fsanitize=fuzzer
 
-$(OBJECTS)/tests/%.o: CFLAGS_ALL += -Itests/support/kit $(shell $(PKG_CONFIG) --cflags check 2>/dev/null) -Wno-pedantic
+objects_in = $(call obj,$(filter $(foreach d,$(1),src/$(d)/%),$(SRC)))
 # Only these see librdkafka's headers. The others are compiled while it is downloaded and configured.
 KAFKASRC := $(filter src/runner/admin/% src/external/cluster/% src/kafka/client/% src/runner/load/drivers/%,$(SRC)) $(filter tests/%.c,$(CFILES))
-KAFKAOBJ := $(call obj,$(KAFKASRC))
-$(KAFKAOBJ): $(RDKAFKA:%=%/libs)
+$(call obj,$(KAFKASRC)): $(RDKAFKA:%=%/libs)
+$(call obj,$(KAFKASRC)): OWN_FLAGS += $(RDKAFKA_CFLAGS)
+
 # Only code that handles each record or packet gains by -O2. Code that waits for Docker, or reads or writes a file once,
 # gets -Og, which compiles in half the time.
-objects_in = $(call obj,$(filter $(foreach d,$(1),src/$(d)/%),$(SRC)))
 HOTOBJ  := $(call objects_in,base application/capture kafka/protocol model/run model/failures predict/simulation predict/what_if \
              $(addprefix runner/,record analyse/common analyse/workloads))
 COLDOBJ := $(call objects_in,cli compose docker kafka/oauth kafka/security model/messages external/cluster hunt/cli predict/cli \
              $(addprefix application/,cli connect expect fault run stores) $(addprefix runner/,admin advice cluster expect fault run scenario selector))
-level    = $(if $(filter $@,$(COLDOBJ)),-Og,$(if $(filter $@,$(HOTOBJ))$(filter tests/bench/%,$<),-O2,-O1))
-levelled = $(patsubst -O2,$(level),$(CFLAGS_ALL))
+$(HOTOBJ) $(call obj,$(BENCHSRC)): LEVEL := -O2
+$(COLDOBJ): LEVEL := -Og
+
 # A unit test runs once, so optimising it costs more than it saves. gcov counts no lines of tests.
-$(OBJECTS)/tests/unit/%.o: levelled = $(filter-out -O% -D_FORTIFY_SOURCE=2 --coverage,$(CFLAGS_ALL))
-$(OBJECTS)/tests/support/%.o: levelled = $(filter-out --coverage,$(CFLAGS_ALL:-O2=-O1))
-$(call obj,$(ASSETS)): levelled += --embed-dir=.
-cflags   = $(if $(filter $@,$(KAFKAOBJ)),$(levelled),$(subst $(RDKAFKA_CFLAGS),,$(levelled)))
+$(OBJECTS)/tests/unit/%.o: MODE_FLAGS = $(filter-out -O% $(FORTIFY) --coverage,$(FLAGS_$(MODE)))
+$(OBJECTS)/tests/support/%.o: MODE_FLAGS = $(filter-out --coverage,$(FLAGS_$(MODE)))
+$(OBJECTS)/tests/%.o: OWN_FLAGS += -Itests/support/kit $(shell $(PKG_CONFIG) --cflags check 2>/dev/null) -Wno-pedantic
+$(call obj,$(JOINED)): OWN_FLAGS += -Wno-shadow -Wno-null-dereference
+$(call obj,$(ASSETS)): OWN_FLAGS += --embed-dir=.
+
 compile  = mkdir -p $(@D); $(call progress,$(words $(STEPS) .): $*) $(MALLOC) $(CC) $(cflags) -MMD -MP -c -o $@ $<
 $(OBJECTS)/%.o: %.c $(OBJECTS)/flags
 	$(Q)$(compile)
 
 $(call obj,$(JOINED)): $(OBJECTS)/joined/%.o: $(OBJECTS)/joined/%.c $(OBJECTS)/flags
-	$(Q)$(compile) -Wno-shadow -Wno-null-dereference
+	$(Q)$(compile)
 $(patsubst %.o,%.c,$(call obj,$(JOINED))): $(OBJECTS)/joined/%.c: FORCE
 	$(Q)src/packaging/join.sh $@ $(filter $(wildcard $*/*.c),$(JOINED))
 

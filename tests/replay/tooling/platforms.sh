@@ -50,6 +50,16 @@ check "a build prints one line" said 0 'make: compiling into build/release; V=1 
 make_there V=1 all
 check "and with V=1 each command" said 0 '*-c -o build/release/src/cli/main.o*'
 
+# last_of PATTERN : of each call of the compiler, the last flag that matches
+last_of() { awk -v pattern="$1" '/^cc .* -c / { for (i = 1; i <= NF; i++) if ($i ~ pattern) last = $i; print last }' "$work/calls" | sort -u | xargs; }
+check "code that waits is optimised less" test "$(last_of '^-O')" = "-O1 -Og"
+make_there CFLAGS='-O2 -flto -Wshadow' CPPFLAGS=-D_FORTIFY_SOURCE=3 all
+check "a packager's level holds for each file" test "$(last_of '^-O')" = -O2
+check "and so do their warnings" test "$(last_of shadow)" = -Wshadow
+check "their CPPFLAGS are used" called '^cc .*_FORTIFY_SOURCE=3.* -c '
+check "and meet no second definition" not called _FORTIFY_SOURCE=2
+check "the linker gets their CFLAGS, too" called '^cc .* -flto .*-o build/release/kchaos '
+
 fake python3 "echo Python 3.15.0"
 fake true
 make_there MAKE=true test
