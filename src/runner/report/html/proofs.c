@@ -1,8 +1,8 @@
 #include "runner/report/html/proofs.h"
 
-#include "application/report/finding_time.h"
 #include "base/mem.h"
 #include "runner/report/html/evidence.h"
+#include "runner/report/sections/finding_time.h"
 #include "runner/report/sections/history_section.h"
 
 enum {

@@ -1,4 +1,4 @@
-#include "application/report/finding_time.h"
+#include "runner/report/sections/finding_time.h"
 
 #include "runner/analyse/cluster/ailments.h"
 #include "runner/analyse/history/examples.h"

@@ -3,8 +3,8 @@
  *
  * Pure. Threads: any. Fails: never.
  */
-#ifndef APPLICATION_REPORT_FINDING_TIME_H
-#define APPLICATION_REPORT_FINDING_TIME_H
+#ifndef REPORT_SECTIONS_FINDING_TIME_H
+#define REPORT_SECTIONS_FINDING_TIME_H
 
 #include "runner/report/sections/sentences.h"
 

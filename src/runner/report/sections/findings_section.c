@@ -1,13 +1,13 @@
 /* findings_section.c - what follows the verdict: the findings in order of damage, each with its fix. */
 #include "runner/report/sections/section_list.h"
 
-#include "application/report/finding_time.h"
 #include "base/mem.h"
 #include "runner/advice/advice.h"
 #include "runner/analyse/cluster/peculiarities.h"
 #include "runner/analyse/history/examples.h"
 #include "runner/analyse/subjects/acceptance.h"
 #include "runner/expect/headline.h"
+#include "runner/report/sections/finding_time.h"
 
 /* A problem of a client, or else an expectation that failed. */
 struct ranked_finding {
