@@ -103,7 +103,7 @@ progress = $(if $(V),,$(eval STEPS += .)$(if $(word 2,$(STEPS)),,echo "make: com
            [ ! -t 2 ] || printf '\033[K%s\r' "$(1)" >&2;)
 link     = mkdir -p $(@D); $(if $(V),,[ ! -t 2 ] || printf '\033[K' >&2;) $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
-.PHONY: all setup image system-librdkafka run test test-all test-soak test-due test-slice test-random test-unit test-kept coverage test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
+.PHONY: all setup image system-librdkafka run test test-all test-soak test-slice test-random test-unit test-kept coverage test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
         sources tidy-tests cppcheck shellcheck lint-python lint-java lint-javascript lint-lua actionlint lint-tools \
         page install uninstall archive deb dist container clean help FORCE
 .DELETE_ON_ERROR:
@@ -256,11 +256,7 @@ test-soak:                              ## the other variants of those, and each
 	$(call prepare,$(SLOW_TOOLS))
 	$(call run_tests,soak)
 
-test-due:                               ## the rows that have not passed since what they cover changed; MINUTES limits it; root
-	$(call prepare,$(SLOW_TOOLS))
-	$(call run_tests,due $(if $(MINUTES),--seconds $$((60 * $(MINUTES)))),$(BENCHES))
-
-test-slice:                             ## seven minutes of the slow tests, first those that cover the last commits; root
+test-slice:                             ## seven minutes of the slow tests: in rotation, and those that cover the last commits; root
 	$(call prepare,$(SLOW_TOOLS))
 	$(call run_tests,slice,$(BENCHES))
 
@@ -339,24 +335,30 @@ compile_commands.json: FORCE $(RDKAFKA:%=%/libs) ## for clangd and clang-tidy
 	$(Q)tests/support/tools/compdb '$(subst ','\'',$(CC) $(filter-out -Werror,$(CFLAGS_ALL)) -Itests/support/kit)' $(filter %.c,$(CFILES)) > $@
 
 TIDY     = $(MALLOC) $(call llvm,clang-tidy) --quiet -p .
-# analyse NAME,COMMAND : runs COMMAND for each of the files on its input that has changed since it was clean
-analyse  = xargs tests/support/tools/lint_changed.py --stamps $(BUILD)/$(1) --run "$(2)"
-tidy: compile_commands.json             ## clang-tidy on src/: the files that changed since they were clean, here or in the last `make lint`
-	$(Q)echo $(ALLSRC) | $(call analyse,tidy,$(TIDY))
+# Analyzers that follow each path take seconds for a file, so they read only the sources that changed last.
+NEWEST  ?= 150
+SLOW     = $(if $(filter-out all,$(NEWEST)),--newest $(NEWEST))
+# analyse NAME,COMMAND : runs COMMAND for each file that follows, unless it has passed in this build tree as it is
+analyse  = tests/support/tools/lint_changed.py --stamps $(BUILD)/$(1) --run "$(2)"
+tidy: compile_commands.json             ## clang-tidy on src/; its analyzer reads the NEWEST (150) changed sources, or with NEWEST=all each
+	$(Q)$(call analyse,tidy,$(TIDY) --checks=-clang-analyzer-*) $(ALLSRC)
+	$(Q)$(call analyse,analyzer,$(TIDY)) $(SLOW) $(ALLSRC)
 
 # lint CHECK,COMMAND : runs COMMAND with the files of a check, if it has any; see tests/support/tools/lint-files
 lint     = files=$$(tests/support/tools/lint-files $(1)) && { [ -z "$$files" ] || printf '%s\n' $$files | $(2); }
 LINTER  := tests/support/tools/linter
 libraries = tests/data/applications/libraries.sh build/libraries $(1) >/dev/null
 
-tidy-tests: compile_commands.json       ## clang-tidy on the C files under tests/, but for the old ones
-	$(Q)$(call lint,c-tests,grep '\.c$$' | $(call analyse,tidy,$(TIDY) --header-filter='$$(printf '%s|' $$files)src/.*'))
+TIDY_TESTS = $(TIDY) --header-filter='$$(printf '%s|' $$files)src/.*'
+tidy-tests: compile_commands.json       ## the same on the C files under tests/, but for the old ones
+	$(Q)$(call lint,c-tests,grep '\.c$$' | xargs $(call analyse,tidy,$(TIDY_TESTS) --checks=-clang-analyzer-*))
+	$(Q)$(call lint,c-tests,grep '\.c$$' | xargs $(call analyse,analyzer,$(TIDY_TESTS)) $(SLOW))
 
 # cppcheck 2.10 takes the colons of _Generic for those of a conditional. With -D alone, it would try no other #if.
 CPPCHECK := cppcheck --quiet --enable=warning,performance,portability --inline-suppr --error-exitcode=1 -Isrc \
   '-D_Generic(...)=chosen' --max-configs=12
 cppcheck:
-	$(Q)echo $(ALLSRC) | $(call analyse,cppcheck,$(CPPCHECK))
+	$(Q)$(call analyse,cppcheck,$(CPPCHECK)) $(SLOW) $(ALLSRC)
 
 shellcheck:
 	$(Q)shellcheck -x $(SCRIPTS)
@@ -392,7 +394,7 @@ lint-tools:                             ## install all that `make lint` needs, w
 lint: lint-tools                        ## everything that reads the code without running it
 	$(Q)$(MAKE) --no-print-directory -j$(JOBS) -k fmt-check test-files layers codes lint-python lint-java lint-javascript lint-lua actionlint \
 	  shellcheck headers syntax cppcheck tidy-tests tidy
-	$(Q)$(if $(KEEP_LINTED),,tests/support/tools/linted write;) echo "lint: clean"
+	$(Q)echo "lint: clean"
 
 fmt:                                    ## format in place
 	$(Q)clang-format -i $(CFILES)

@@ -45,7 +45,7 @@ jobs:
     container: debian:12
     timeout-minutes: 60
     steps:
-      - name: Install Git, which tells what has changed since the last lint
+      - name: Install Git, which tells the linters what is new
         run: |
           apt-get update
           apt-get install -y --no-install-recommends ca-certificates git make

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Which sources the analyzer may leave out in CI: only those that it has read as they are now.
+# Which sources an analyzer reads: those that are new in the history, and have not passed in this build tree.
 set -uo pipefail
 tools=$(cd "$(dirname "$0")/../../support/tools" && pwd)
 if ! command -v git >/dev/null; then
@@ -8,40 +8,30 @@ if ! command -v git >/dev/null; then
 fi
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-cd "$work" || exit 3
+mkdir "$work/clone" && cd "$work/clone" || exit 3
 bad=0
 
-git init -q . || exit 3
-linted=$tools/linted
-# names TEXT WANTED
-names() { if [ "$("$linted" read)" = "$2" ]; then echo "ok - $1"; else echo "not ok - $1" && bad=1; fi; }
 commit() { git add . && git -c user.name=test -c user.email=test -c commit.gpgsign=false commit -q -m next; }
-mkdir -p src tests/support/lint && echo 1 >src/a.c && echo 1 >.clang-tidy && commit
-names "without a lint no commit counts as linted" ""
-"$linted" write
-first=$(git rev-parse HEAD)
-names "a lint names its commit" "$first"
-echo 2 >src/a.c
-"$linted" write 2>/dev/null
-names "but not if it has read other sources" "$first"
-commit
-sed -i "s/$first/$(git rev-parse HEAD)/" tests/support/lint/linted
-names "a commit that was put there by hand does not count" ""
 
-# reads TEXT FILES : the analyzer is called for these, and finds something in a file that says "wrong"
+# reads TEXT FILES [OPTION...] : the analyzer is called for these, and finds something in a file that says "wrong"
 reads() {
-	: >.git/read
-	"$tools/lint_changed.py" --stamps .git/stamps --run "sh -c 'echo \$0 >>.git/read; ! grep -q wrong \$0'" src/*/*.c || echo "fails" >>.git/read
-	if [ "$(sort .git/read | xargs)" = "$2" ]; then echo "ok - $1"; else echo "not ok - $1: $(xargs <.git/read)" && bad=1; fi
+	: >"$work/read"
+	"$tools/lint_changed.py" --stamps "$work/stamps" --run "sh -c 'echo \$0 >>$work/read; ! grep -q wrong \$0'" "${@:3}" src/*/*.c \
+		>"$work/said" || echo "fails" >>"$work/read"
+	if [ "$(sort "$work/read" | xargs)" = "$2" ]; then echo "ok - $1"; else echo "not ok - $1: $(xargs <"$work/read")" && bad=1; fi
 }
-mkdir src/{a,b}
-printf '#include "%s"\n' a/a.h b/table.h >src/a/a.c
+
+# newest TEXT N FILES : in a new build tree
+newest() { rm -rf "$work/stamps" && reads "$1" "$3" --newest "$2"; }
+
+# ---- what has passed in the build tree ----
+
+mkdir -p src/{a,b} && echo 1 >.clang-tidy
+{ printf '#include "%s"\n' a/a.h b/table.h && seq 100; } >src/a/a.c
 echo '#include "inner.h"' >src/a/a.h && touch src/a/inner.h
-echo '#include "b/table.h"' >src/b/b.c && echo '#define SOME_PHRASES(X)' >src/b/table.h
-reads "without a linted commit, each file is read" "src/a/a.c src/b/b.c"
+{ echo '#include "b/table.h"' && seq 200 300; } >src/b/b.c && echo '#define SOME_PHRASES(X)' >src/b/table.h
+reads "each file is read" "src/a/a.c src/b/b.c"
 reads "but only once in a build tree" ""
-rm -r .git/stamps && commit && "$linted" write
-reads "what is as in the linted commit is left out" ""
 echo more >>src/a/inner.h
 reads "a header of a header changes its source" src/a/a.c
 echo row >>src/b/table.h
@@ -49,6 +39,26 @@ reads "a table of sentences changes only the sources beside it" src/b/b.c
 echo 2 >.clang-tidy
 reads "other settings change each file" "src/a/a.c src/b/b.c"
 echo wrong >src/a/new.c
-reads "a new file is read, also before it is added" "fails src/a/new.c"
-reads "and again while it has a finding" "fails src/a/new.c"
+reads "a finding fails" "fails src/a/new.c"
+reads "and its file is read again" "fails src/a/new.c"
+rm src/a/new.c
+
+# ---- what is new ----
+
+newest "outside a clone each file is new" 9 "src/a/a.c src/b/b.c"
+git init -q . && commit || exit 3
+echo more >>src/b/b.c && commit
+newest "the source that changed last comes first" 1 src/b/b.c
+if grep -q 'newest 1 of 2 ' "$work/said"; then echo "ok - a line says what is left out"; else echo "not ok - a line says what is left out" && bad=1; fi
+git mv src/a src/moved && sed -i 's,a/a.h,moved/a.h,' src/moved/a.c && commit
+newest "a move and its includes are no change" 1 src/b/b.c
+git mv src/b src/other && commit
+newest "a change follows its file to a new name" 1 src/other/b.c
+echo more >>src/moved/a.c
+newest "what is not committed is newer" 1 src/moved/a.c
+echo new >src/other/new.c
+newest "and so is a file that is not added" 2 "src/moved/a.c src/other/new.c"
+git clone -q --depth 1 "file://$PWD" "$work/shallow" && cd "$work/shallow" || exit 3
+newest "in a shallow clone each file is new" 9 "src/moved/a.c src/other/b.c"
+newest "and the limit holds" 1 src/moved/a.c
 exit "$bad"

@@ -38,11 +38,12 @@ check "those of make test-all at most 90" test "$(live_seconds all)" -le 5400
 # ---- the slice ----
 
 slice() { SEED=$1 list slice --changed "${@:2}"; }
-has() { [[ $(slice "${@:2}") == *"$1"* ]]; }
+has() { [[ $(slice "${@:2}" --seconds 840) == *"$1"* ]]; }
 sum=$(slice 1 | awk '{ sum += $1 } END { print sum }')
 check "a slice takes six to seven minutes" test "$sum" -ge 360 -a "$sum" -le 420
 check "no row is too long for it" test -z "$(awk '!/^#/ && $3 > 420' tests/live/parts.txt)"
 check "the same seed gives the same slice" test "$(slice 1)" = "$(slice 1)"
+# The row in turn may take a whole slice, so these get two.
 for seed in 1 2 3; do
 	check "seed $seed: a change of the decoder gets its test" has application/captured_clients.sh "$seed" src/application/capture/decoder.c
 	check "seed $seed: a changed scenario is run" has SCENARIOS=split-brain "$seed" scenarios/split-brain.yaml
@@ -118,32 +119,28 @@ printf $name >>ran; [ -e $name.works ] && echo 'ok - $name'"
 done
 # runs WANTED ARGUMENTS... : the names of the scripts that it starts
 runs() { : >ran && { tests/run.sh "${@:2}" >"$work/out" 2>&1; test "$(<ran)" = "$1"; }; }
-due() { tests/run.sh --list due | grep -o '[ab]\.sh' | xargs; }
-check "a row that has never passed is due" test "$(due)" = "a.sh b.sh"
-first() { SEED=$1 tests/run.sh --list slice --seconds 1 --changed; }
-check "the seed chooses among such rows for the slice" test "$(for seed in {1..8}; do first "$seed"; done | sort -u | wc -l)" = 2
+first() { SEED=$1 tests/run.sh --list slice --seconds 1 --changed src/a.c | grep -o '[ab]\.sh'; }
+check "each row has its turn in the slice, whatever has changed" test "$(first 0) $(first 1) $(first 2)" = "a.sh b.sh a.sh"
 touch a.works
 check "a long target runs all its rows" runs ab some
-check "and says how many have not passed" grep -q '^# 1 of 2 rows are due' "$work/out"
-check "then it goes on with those" runs b some
+check "then it goes on with those that have not passed" runs b some
 check "--again repeats the others" runs ab some --again
-check "the slice prefers a row that has not passed" test "$(for seed in {1..8}; do first "$seed"; done | sort -u)" = "1 alone tests/live/some/b.sh"
 touch b.works
-check "a pass with another image is not noted" eval 'KAFKA_IMAGE=other runs b due && test "$(due)" = b.sh'
-check "nor is that of the slice" eval 'runs b slice --seconds 1 && test "$(due)" = b.sh'
-check "'due' leaves nothing due" eval 'runs b due && test -z "$(due)"'
+check "a pass with another image is not noted" eval 'KAFKA_IMAGE=other runs ab some && runs b some'
+check "then nothing is left" runs "" some
+SEED=1 check "the slice runs nevertheless" runs b slice --seconds 1
 echo 2 >src/b.c
-check "a change makes the rows due that cover it" test "$(due)" = b.sh
-check "and a long target begins anew" runs ab some
+check "after a change a long target begins anew" runs ab some
 rm a.works
-check "a failure takes back a pass" eval 'runs a some --again --only "a\.sh" && test "$(due)" = a.sh'
-mkdir compose && echo 1 >compose/used.yaml && echo 'cluster: {compose: ../compose/used.yaml}' >src/a.yaml
+check "a failure takes back a pass" eval 'runs a some --again --only "a\.sh" && runs a some'
+mkdir compose && touch compose/used.yaml && echo 'cluster: {compose: ../compose/used.yaml}' >src/a.yaml
 echo '# Covers: src/a.yaml' >>tests/live/some/a.sh
-touch a.works
-check "a change of another cluster leaves a pass" eval 'runs a due && echo 1 >compose/other.yaml && test -z "$(due)"'
-echo 2 >compose/used.yaml
-check "a row covers the cluster of its scenario" test "$(due)" = a.sh
-mkdir src/{fault,report} && touch src/{fault,report}/new.c
+for name in c d e f g h; do script $name alone true; done
+# The first row is that in turn.
+second() { for seed in 1 2 3 4; do SEED=$seed tests/run.sh --list slice --seconds 3 --changed "$1" | sed -n '2s,.*/,,p'; done | sort -u | xargs; }
+check "a row covers the cluster of its scenario" test "$(second compose/used.yaml)" = a.sh
+check "and no other" test "$(second compose/other.yaml)" != a.sh
+mkdir -p src/runner/{fault,report} && touch src/runner/{fault,report}/new.c
 check "a new source needs a row, unless its module only computes" \
-	test "$(python3 tests/support/runner/uncovered.py | cut -d : -f 1)" = "# src/fault/new.c"
+	test "$(python3 tests/support/runner/uncovered.py | cut -d : -f 1)" = "# src/runner/fault/new.c"
 exit $bad

@@ -2,23 +2,14 @@
 
 import hashlib
 import os
-import subprocess
 from dataclasses import replace
 from pathlib import Path
 
 import parts
+from changes import git
 from parts import Part
 
-RECENT_COMMITS = 20
 SOAK_TIMES = 5
-
-
-def git(*arguments: str) -> str:
-    """Nothing outside a clone."""
-    try:
-        return subprocess.run(["git", *arguments], capture_output=True, text=True, check=False).stdout
-    except FileNotFoundError:
-        return ""
 
 
 def digest(text: str) -> int:
@@ -29,21 +20,17 @@ def seed_of_sources() -> str:
     return str(digest(git("rev-parse", "HEAD:src")) % 32768)
 
 
-def recent_changes() -> list[list[str]]:
-    """The files of each of the last commits, the newest first."""
-    log = git("log", f"-{RECENT_COMMITS}", "--no-merges", "--name-only", "--format=%x00")
-    return [commit.split() for commit in log.split("\0")[1:]]
-
-
-def slice_of(days: dict[Part, str], changes: list[list[str]], seed: str, seconds: int) -> list[Part]:
-    """Three quarters of the time go to parts that cover a change, the newest change first, each script once. The parts
-    whose last pass is oldest come first, also for the rest of the time; the seed chooses among equals.
+def slice_of(changes: list[list[str]], seed: str, seconds: int) -> list[Part]:
+    """The seed chooses the first row, so each row has its turn, however long it is. Rows that cover a change follow, the
+    newest change first, until three quarters of the time are taken. Others fill the rest. Each script is taken once.
     """
-    slow = sorted((row for row in days if row.target in ("all", "soak")), key=lambda row: (days[row], digest(f"{seed} {row}")))
+    slow = [row for row in parts.live() if row.target in ("all", "soak")]
+    in_turn = slow[int(seed) % len(slow)]
+    slow.sort(key=lambda row: digest(f"{seed} {row}"))
     covered = {row: tuple(row.covered()) for row in slow}
     covering = [row for files in changes for row in slow if any(file.startswith(covered[row]) for file in files)]
     chosen: dict[str, Part] = {}
-    for candidates, limit in ((covering, seconds * 3 // 4), (slow, seconds)):
+    for candidates, limit in (([in_turn], seconds), (covering, seconds * 3 // 4), (slow, seconds)):
         for row in candidates:
             if row.script not in chosen and sum(part.seconds for part in (row, *chosen.values())) <= limit:
                 chosen[row.script] = row

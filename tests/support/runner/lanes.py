@@ -188,7 +188,7 @@ def run_stages(stages: Stages, chosen: list[Part]) -> None:
     run_on_hosts(stages, of("hosts"))
 
 
-def summarise(outcomes: list[Outcome], seconds: float, remark: str) -> int:
+def summarise(outcomes: list[Outcome], seconds: float) -> int:
     for group in dict.fromkeys(outcome.part.group for outcome in outcomes):
         times = [outcome.seconds for outcome in outcomes if outcome.part.group == group]
         print(f"# {group:12} {len(times):3} parts, together {sum(times) / 60:5.1f} min")
@@ -200,8 +200,6 @@ def summarise(outcomes: list[Outcome], seconds: float, remark: str) -> int:
             for line in outcome.lines:
                 if line.startswith("# inconclusive:"):
                     print(line)
-    if remark:
-        print(f"# {remark}")
     total = sum((outcome.counts for outcome in outcomes), Counter[str]())
     print(f"{total['passed']} passed, {total['failed']} failed, {total['skipped']} skipped")
     return 1 if total["failed"] or not total["passed"] else 0
@@ -214,7 +212,7 @@ def skipped(chosen: list[Part]) -> list[Outcome]:
     return [Outcome(part, [], Counter(skipped=1), 0) for part in chosen if part.script]
 
 
-def run(chosen: list[Part], note: Listener, remark: Callable[[], str]) -> int:
+def run(chosen: list[Part], note: Listener) -> int:
     """The exit code."""
     begin = time.monotonic()
     left_out = skipped(chosen)
@@ -228,4 +226,4 @@ def run(chosen: list[Part], note: Listener, remark: Callable[[], str]) -> int:
         return 130
     finally:
         stages.cancel()
-    return summarise(left_out + stages.outcomes, time.monotonic() - begin, remark())
+    return summarise(left_out + stages.outcomes, time.monotonic() - begin)

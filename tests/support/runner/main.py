@@ -2,17 +2,16 @@
 
 WHAT is any of:
   test, all, soak   the tests of `make test`, `make test-all` and `make test-soak`
-  slice             some minutes of the slow tests, first those that cover what the last commits changed
-  due               each row that has not passed since a file that it covers changed, the oldest first
+  slice             some minutes of the slow tests: one in rotation, and those that cover what the last commits changed
   unit, replay      the tests that need no cluster
   a folder          of tests/live, such as faults: each of its parts once
   a script          its path: once, with the environment as it is
 
 `all`, `soak` and folders go on where they ended: they leave out the rows that have passed in this build tree on the same
-sources. They and `due` write each pass to tests/live/passed.txt.
+sources.
 
 V=1 shows every check. BUILD names the build tree.
-SEED chooses where a script takes some of its cases; by default it follows from the sources.
+SEED chooses the slice, and where a script takes some of its cases; by default it follows from the sources.
 """
 
 import argparse
@@ -21,13 +20,14 @@ import re
 import signal
 import sys
 
+import changes
 import choice
 import lanes
 import parts
 from passes import Passes
 
 SLICE_SECONDS = 420
-# These leave the clone as it is, and always run.
+# These always run whole.
 SHORT = ("test", "slice", "unit", "replay")
 
 
@@ -35,24 +35,17 @@ def is_long(what: str) -> bool:
     return what not in SHORT and not what.endswith(".sh")
 
 
-def choose(what: str, arguments: argparse.Namespace, passes: Passes) -> list[parts.Part]:
+def choose(what: str, arguments: argparse.Namespace, passed: set[str]) -> list[parts.Part]:
     if what == "slice":
-        changes = choice.recent_changes() if arguments.changed is None else [arguments.changed]
-        return choice.slice_of(passes.days(), changes, os.environ["SEED"], arguments.seconds or SLICE_SECONDS)
-    found = passes.due() if what == "due" else choice.named(what)
-    found = [part for part in found if re.search(arguments.only, str(part))]
-    if what != "due" and is_long(what) and not arguments.again:
-        left = [part for part in found if not passes.has_passed_here(part)]
+        changed = changes.committed() if arguments.changed is None else [arguments.changed]
+        return choice.slice_of(changed, os.environ["SEED"], arguments.seconds or SLICE_SECONDS)
+    found = [part for part in choice.named(what) if re.search(arguments.only, str(part))]
+    if is_long(what):
+        left = [part for part in found if str(part) not in passed]
         if len(left) < len(found):
             print(f"# {len(found) - len(left)} parts have passed on these sources already; --again or AGAIN=1 repeats them", file=sys.stderr)
         found = left
     return choice.first_of(found, arguments.seconds) if arguments.seconds else found
-
-
-def describe_due(passes: Passes) -> str:
-    due = passes.due()
-    minutes = sum(row.seconds for row in due) / 60
-    return f"{len(due)} of {len(passes.rows)} rows are due, {minutes:.0f} min" + ("; tests/run.sh --list due names them" if due else "")
 
 
 def main() -> int:
@@ -66,9 +59,10 @@ def main() -> int:
     arguments = parser.parse_args()
     os.chdir(parts.TOP)
     os.environ.setdefault("SEED", choice.seed_of_sources())
+    passes = Passes() if any(map(is_long, arguments.what)) else None
+    passed = passes.read() if passes and not arguments.again else set()
     try:
-        passes = Passes(parts.live())
-        chosen = [part for what in arguments.what for part in choose(what, arguments, passes)]
+        chosen = [part for what in arguments.what for part in choose(what, arguments, passed)]
     except parts.Mistake as mistake:
         print(f"run.sh: {mistake}", file=sys.stderr)
         return 2
@@ -77,13 +71,12 @@ def main() -> int:
         for part in chosen:
             print(part.seconds, "alone" if part.is_alone else "shared", part)
         return 0
-    if not any(map(is_long, arguments.what)):
-        return lanes.run(chosen, lambda *_: None, str)
+    if not passes:
+        return lanes.run(chosen, lambda *_: None)
     if not chosen:
-        print(f"# there is nothing to run; {describe_due(passes)}")
+        print("# there is nothing to run")
         return 0
-    passes.read_sources()
-    return lanes.run(chosen, passes.note, lambda: describe_due(passes))
+    return lanes.run(chosen, passes.note)
 
 
 if __name__ == "__main__":

@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
-"""Runs a static analyzer on each C file that has changed since it was clean. Exit code 1: it has found something.
+"""Runs a static analyzer on C files. Exit code 1: it has found something.
 
-A file is clean if it, its headers and the analyzer's settings are as in the commit that `linted` names, or as when it
-last passed in this build tree.
+It leaves out a file if that file, its headers and the analyzer's settings are as when it last passed in this build tree.
 """
 
 import argparse
@@ -17,6 +16,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 INCLUDE = re.compile(r'^#\s*include "([^"]+)"', re.MULTILINE)
+CHANGES = Path(__file__).parents[1] / "runner" / "changes.py"
 SEARCHED = (Path("src"), Path("tests/support/kit"))
 # Nearly every source includes the tables of sentences and of message codes, and a new row changes nothing for them.
 TABLE = re.compile(r"^#define (\w*PHRASES|CODES)\(X\)", re.MULTILINE)
@@ -49,17 +49,14 @@ def inputs_of(source: Path) -> list[Path]:
     return sorted(path for path in found if path.parent == source.parent or not is_table(path)) + settings
 
 
-def output_of(*command: str) -> list[str]:
-    return subprocess.run(command, capture_output=True, text=True, check=True).stdout.splitlines()
-
-
-def as_linted() -> set[Path]:
-    """The files that are as in the commit that passed last."""
-    commit = output_of(str(Path(__file__).with_name("linted")), "read")
-    if not commit:
-        return set()
-    changed = output_of("git", "diff", "--name-only", "--no-renames", *commit)
-    return set(map(Path, set(output_of("git", "ls-tree", "-r", "--name-only", *commit)).difference(changed)))
+def newest(sources: list[Path], most: int, name: str) -> list[Path]:
+    """Without a history, each source counts as changed."""
+    lines = subprocess.run([sys.executable, CHANGES], stdout=subprocess.PIPE, text=True, check=True).stdout.splitlines()
+    known = set(sources)
+    changed = [path for path in dict.fromkeys(map(Path, lines)) if path in known] if lines else sources
+    if len(changed) > most:
+        print(f"lint: {name} reads the newest {most} of {len(changed)} changed sources; NEWEST={len(changed)} takes them all", flush=True)
+    return changed[:most]
 
 
 def analyse(command: str, stamps: Path, source: Path) -> bool:
@@ -80,12 +77,14 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--run", required=True, metavar="COMMAND", help="gets a file as its last argument")
     parser.add_argument("--stamps", required=True, type=Path, metavar="FOLDER", help="remembers the files that have passed")
+    parser.add_argument("--newest", type=int, metavar="N", help="take only the sources that changed last, at most N")
     parser.add_argument("sources", nargs="*", type=Path)
     arguments = parser.parse_args()
-    unchanged = as_linted()
-    changed = [source for source in arguments.sources if not unchanged.issuperset(inputs_of(source))]
+    sources = arguments.sources
+    if arguments.newest is not None:
+        sources = newest(sources, arguments.newest, arguments.stamps.name)
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        results = list(pool.map(functools.partial(analyse, arguments.run, arguments.stamps), changed))
+        results = list(pool.map(functools.partial(analyse, arguments.run, arguments.stamps), sources))
     return int(not all(results))
 
 
