@@ -103,7 +103,7 @@ progress = $(if $(V),,$(eval STEPS += .)$(if $(word 2,$(STEPS)),,echo "make: com
            [ ! -t 2 ] || printf '\033[K%s\r' "$(1)" >&2;)
 link     = mkdir -p $(@D); $(if $(V),,[ ! -t 2 ] || printf '\033[K' >&2;) $(CC) $(LDFLAGS_ALL) -o $@ $^ $(LIBS)
 
-.PHONY: all setup image system-librdkafka run test test-all test-soak test-slice test-random test-unit test-kept coverage test-browser test-hosts test-user bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
+.PHONY: all setup image system-librdkafka run test test-all test-soak test-slice test-random test-unit test-kept coverage test-browser test-hosts test-user test-runner-alone bench experiments fuzz fuzzers lint fmt fmt-check tidy layers codes headers syntax test-files \
         sources tidy-tests cppcheck shellcheck lint-python lint-java lint-javascript lint-lua actionlint lint-tools \
         page install uninstall archive deb dist container clean help FORCE
 .DELETE_ON_ERROR:
@@ -114,6 +114,11 @@ all: $(RDKAFKA:%=%/libs) $(BUILD)/kchaos ## build the program (MODE=release|debu
 build/package/kchaos: LDFLAGS_ALL += -s
 build/package/kchaos-bundled: LDFLAGS_ALL += -s -Wl,--disable-new-dtags,-rpath,'$$ORIGIN/../lib/kchaos'
 $(BUILD)/kchaos build/package/kchaos build/package/kchaos-bundled: $(call obj,$(SRC) $(ASSETS) $(BUILDID))
+	$(Q)$(link)
+
+# The same objects without those of the three other products, which the runner must not need.
+PRODUCTS := src/application/% src/external/% src/predict/%
+$(BUILD)/runner_alone: $(call obj,$(filter-out $(PRODUCTS),$(SRC)) $(ASSETS) $(BUILDID))
 	$(Q)$(link)
 
 $(BUILD)/unit: $(call obj,$(LIBSRC) $(TESTSRC)) | test-files
@@ -296,6 +301,11 @@ test-user:                              ## `make run`, or TARGET, in a fresh clo
 	$(call prepare)
 	$(Q)$(MAKE) $(WITH_IMAGE) $(RDKAFKA:%=%/libs)
 	$(Q)tests/live/user/run.sh $(or $(TARGET),run)
+
+test-runner-alone:                      ## without src/application, external and predict, kchaos links and passes the first scenario
+	$(call prepare)
+	$(Q)$(MAKE) $(WITH_IMAGE) $(BUILD)/runner_alone
+	$(Q)BUILD=$(BUILD) tests/run.sh tests/live/start/runner_alone.sh
 
 bench: setup                            ## print the measured figures of docs/explanation/performance.md
 	$(Q)compose/host/packages.sh witness

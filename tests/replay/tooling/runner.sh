@@ -19,7 +19,7 @@ scripts() { awk '{ print $NF }' | sort -u; }
 seconds() { awk '{ sum += $2 == "alone" || /\/hosts\// ? $1 : $1 / 2 } END { printf "%d", sum }'; }
 
 list all soak >"$work/all"
-find tests/live -name '*.sh' -exec grep -l '^# Covers: \|^check ' {} + | grep -vE '/(user/.*|guest/.*|remake.sh|leave.sh|own_engine.sh)$' |
+find tests/live -name '*.sh' -exec grep -l '^# Covers: \|^check ' {} + | grep -vE '/(user/.*|guest/.*|remake.sh|leave.sh|own_engine.sh|runner_alone.sh)$' |
 	sort >"$work/scripts"
 check "every script of tests/live is run by a target" test -z "$(scripts <"$work/all" | comm -13 - "$work/scripts")"
 check "and says what it covers" test -z "$(xargs grep -L '^# Covers: ' <"$work/scripts")"
