@@ -13,6 +13,12 @@
 
 /* Defines a function that runs before main(), so that a file can add its rows to the table of another module. */
 #define BEFORE_MAIN(name) [[gnu::constructor]] static void name(void)
+/* Sets the row of a table that has a place for each id. */
+#define REGISTER_ROW(table, id, ...)                           \
+	BEFORE_MAIN(table##_##id)                              \
+	{                                                      \
+		(table)[id] = (typeof(*(table))){__VA_ARGS__}; \
+	}
 
 #define NS_PER_US   INT64_C(1000)
 #define NS_PER_MS   INT64_C(1000000)

@@ -1,9 +1,8 @@
-/* coverage_results.c - the items of the account for those who read records, and for the stores of their results. */
+/* coverage_results.c - the items of the account for readers, the stores of their results, and the known bugs. */
 #include "runner/analyse/coverage/coverage.h"
 
 #include "application/analyse/clients/readers.h"
 #include "base/str.h"
-#include "runner/analyse/subjects/arrivals.h"
 
 /* With --arrives, `check` searches no tables, so those that it has found would be left out instead. */
 static struct message coverage_how_to_add(const struct findings *f, const char *service)
@@ -91,9 +90,6 @@ void cover_readers(const struct findings *f, struct coverage *c)
 	for (size_t i = 0; i < p->n_workloads; i++) {
 		const struct workload_plan *w = &p->workloads[i];
 
-		if (w->kind == WORKLOAD_CONSUME)
-			(void)coverage_add(c, COVERED_GROUP, w->name,
-					   MESSAGE(COVERED_RECEIVED, w->name));
 		for (size_t k = 0; k < w->n_arrives; k++)
 			if (w->arrives[k].kind == STAGE_TOPIC && stage_is_last(w, k) &&
 			    !stage_has_log(w, k))
@@ -223,5 +219,40 @@ void cover_stores(const struct findings *f, struct coverage *c)
 				   MESSAGE_PLAIN(UNCHECKED_UNSEARCHED),
 				   f->n_arrivals ? coverage_how_to_add(f, n->name)
 						 : MESSAGE_PLAIN(INCLUDE_IDS));
+	}
+}
+
+/* ---- clients ---- */
+
+static void cover_bug(const struct checklist_item *bug, struct coverage *c)
+{
+	struct coverage_item *x = coverage_add(c, COVERED_BUG,
+					       problem_kind_name(bug->kind), bug->name);
+	struct message clients = MESSAGE_NONE;
+
+	x->state = bug->hint.en ? COVERAGE_NOT_TRIED : COVERAGE_CHECKED;
+	x->why = bug->hint;
+	for (size_t i = 0; i < bug->n_untried_clients; i++)
+		message_append(&clients, ", ", bug->untried_clients[i]);
+	if (clients.en)
+		x->what = MESSAGE(UNTRIED_FOR, x->what, clients);
+}
+
+/* What follows the last stage is said by the items of its readers. */
+void cover_application(const struct findings *f, struct coverage *c)
+{
+	const struct application *a = f->application;
+
+	for (size_t i = 0; i < a->n_checklist; i++)
+		cover_bug(&a->checklist[i], c);
+	for (size_t i = 0; i < a->n_unseen; i++) {
+		enum msg_id id = a->unseen[i].id;
+
+		if (id == MSG_APP_UNSEEN_SLOW || id == MSG_APP_UNSEEN_LONGER)
+			coverage_add(c, COVERED_FAULT, NULL, a->unseen[i])->state =
+				COVERAGE_NOT_TRIED;
+		else if (id != MSG_APP_UNSEEN_AFTER && id != MSG_APP_UNSEEN_PHASE)
+			coverage_add(c, COVERED_APPLICATION, NULL, a->unseen[i])->state =
+				COVERAGE_NOT_SEEN;
 	}
 }

@@ -1,10 +1,9 @@
 /* history_application.c - the history of a request to the application, and that of a record that it has written. */
 #include "runner/analyse/history/history_steps.h"
 
+#include "application/analyse/steps.h"
 #include "model/plan/assigned_ids.h"
 #include "runner/analyse/common/record_names.h"
-#include "runner/analyse/subjects/arrivals.h"
-#include "runner/analyse/subjects/captured_clients.h"
 
 /* ---- requests ---- */
 

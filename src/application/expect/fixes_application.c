@@ -1,10 +1,10 @@
 /* fixes_application.c - the fixes for the problems of the user's application, in the words of its libraries. */
 #include "runner/advice/fixes.h"
 
+#include "application/analyse/steps.h"
 #include "base/http_target.h"
 #include "model/run/client_habits.h"
 #include "runner/advice/libraries.h"
-#include "runner/analyse/subjects/connectors.h"
 
 /* ---- conditions ---- */
 
@@ -395,4 +395,4 @@ static const struct fix_row application_fix_rows[] = {
 	{"upsert", PROBLEM(REPROCESSED), RANK_USUAL, SAYS(APP_CHANGE_UPSERT)},
 };
 /* clang-format on */
-FIX_SECTION(application_fixes, application_fix_rows);
+FIX_SECTION(APPLICATION_FIXES, application_fix_rows)

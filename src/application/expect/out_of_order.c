@@ -1,4 +1,5 @@
 /* out_of_order - requests to the application that are in a topic behind a later one with the same key. */
+#include "application/analyse/steps.h"
 #include "runner/analyse/subjects/subject.h"
 #include "runner/expect/accepted.h"
 #include "runner/expect/evaluation.h"

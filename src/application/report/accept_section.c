@@ -1,5 +1,5 @@
 /* accept_section.c - the lines with which a scenario would accept the findings that have failed its run. */
-#include "runner/report/sections/section_list.h"
+#include "application/report/application_story.h"
 
 #include "runner/analyse/subjects/acceptance.h"
 

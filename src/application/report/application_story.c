@@ -1,5 +1,6 @@
 #include "application/report/application_story.h"
 
+#include "application/analyse/steps.h"
 #include "runner/report/sections/whole_cluster.h"
 
 /* A standstill begins with the last success, which may be so long before its fault. */
@@ -99,13 +100,6 @@ struct message sentence_client(const struct findings *f, const struct subject *s
 	return MESSAGE(APP_CLIENT, client_heading(c), sentences_join(parts));
 }
 
-struct message sentence_client_brief(const struct findings *f, const struct subject *s)
-{
-	struct message name = s->client->name, m = client_standstill(f, s);
-
-	return m.en ? MESSAGE(APP_CLIENT, name, m) : name;
-}
-
 static void story_add_problems(const struct application_client *c, struct sentences *all)
 {
 	for (size_t i = 0; i < c->n_problems; i++) {
@@ -130,7 +124,11 @@ static void story_add_checklist(const struct application *a, struct sentences *a
 		sentences_add(all, 0, MESSAGE(BUGS_NOT_FOUND, names[BUG_NOT_FOUND]));
 }
 
-struct sentences story_application(const struct findings *f)
+/* Each client, with the evidence of its problems as details. */
+static struct sentences story_application(const struct findings *f,
+					  UNUSED const struct verdicts *v,
+					  UNUSED const struct subject *of,
+					  UNUSED bool is_full)
 {
 	const struct application *a = subject_of_capture(f).application;
 	struct sentences all = {0};
@@ -144,3 +142,67 @@ struct sentences story_application(const struct findings *f)
 	story_add_checklist(a, &all);
 	return all;
 }
+
+static void section_application(const struct report *r)
+{
+	report_add(r, story_application(r->f, r->v, nullptr, true), STYLE_BAD);
+	if (r->detail == DETAIL_FULL)
+		section_accept(r);
+}
+
+/* ---- the last screen ---- */
+
+static void entries_of_clients(const struct report *r)
+{
+	size_t n = 0;
+
+	for (struct subject s = {}; subject_next_client(r->f, &s);) {
+		struct message name = s.client->name, m = client_standstill(r->f, &s);
+
+		report_add_entry(r, n++ ? "" : "clients",
+				 m.en ? MESSAGE(APP_CLIENT, name, m) : name);
+	}
+}
+
+static bool damage_is_loss_in(const struct findings *f, const struct damage *d,
+			      size_t phase)
+{
+	if (d->kind != DAMAGE_LOST)
+		return false;
+	if (d->action >= 0)
+		return f->actions[d->action].phase == (int)phase;
+	return f->phases[phase].begun && d->from_ns < f->phases[phase].end_ns &&
+	       d->to_ns >= f->phases[phase].begin_ns;
+}
+
+static bool phase_has_lost(const struct findings *f, size_t phase)
+{
+	bool has = false;
+
+	for (struct subject s = {0}; subject_next(f, &s);) {
+		const struct captured_client *c = s.client ? s.client->seen : NULL;
+
+		for (size_t i = 0; s.ids && i < s.ids->n_groups; i++)
+			has |= damage_is_loss_in(f, &s.ids->groups[i].damage, phase);
+		for (size_t i = 0; c && i < c->n_damages; i++)
+			has |= damage_is_loss_in(f, &c->damages[i].damage, phase);
+	}
+	return has;
+}
+
+static void entries_of_losses(const struct report *r)
+{
+	const struct plan *plan = &r->f->run->header.plan;
+	struct message phases = MESSAGE_NONE;
+
+	for (size_t i = 0; subject_of_capture(r->f).application && i < plan->n_phases;
+	     i++)
+		if (phase_has_lost(r->f, i))
+			message_append(&phases, ", ",
+				       message_textf("'%s'", plan->phases[i].name));
+	report_add_entry(r, "lost in", phases);
+}
+
+SECTION_PART(SECTION_APPLICATION, .add = section_application, .tell = story_application,
+	     .add_entries = entries_of_clients)
+SECTION_PART(SECTION_COVERAGE, .add_entries = entries_of_losses)

@@ -1,8 +1,9 @@
-#include "application/report/arrival_story.h"
-
+/* arrival_story.c - the section about what became of the ids of requests. */
+#include "application/analyse/steps.h"
 #include "base/mem.h"
 #include "model/plan/request_id.h"
 #include "runner/analyse/findings/phase_name.h"
+#include "runner/report/sections/section_list.h"
 
 enum { ARRIVAL_GROUPS_BRIEF = 2, ARRIVAL_GROUPS_FULL = 40 };
 
@@ -195,34 +196,60 @@ static void story_add_arrival(struct sentences *all, const struct findings *f,
 	story_add_unjudged(all, f, s);
 }
 
-struct sentences story_arrival(const struct findings *f, const struct subject *s,
-			       bool is_full)
+/* A summary for each workload. Its details are the largest groups, or each stage and group, and what was not observed. */
+static struct sentences story_arrivals(const struct findings *f,
+				       UNUSED const struct verdicts *v,
+				       const struct subject *of, bool is_full)
 {
-	struct sentences all = {0};
+	struct sentences all = {};
 
-	story_add_arrival(&all, f, s, is_full);
-	return all;
-}
-
-struct sentences story_arrivals(const struct findings *f, bool is_full)
-{
-	struct sentences all = {0};
-
-	for (struct subject s = {0};
-	     !f->cluster_too_small && subject_next_of(f, SOURCE_IDS, &s);)
+	if (of)
+		story_add_arrival(&all, f, of, is_full);
+	for (struct subject s = {};
+	     !of && !f->cluster_too_small && subject_next_of(f, SOURCE_IDS, &s);)
 		story_add_arrival(&all, f, &s, is_full);
 	return all;
 }
 
-struct sentences story_arrivals_brief(const struct findings *f, bool has_failed)
+/* Without groups. After a failure the verdict has the counts of the damage, so they are left out. */
+static struct sentences story_arrivals_brief(const struct report *r)
 {
-	struct sentences all = {0};
+	struct sentences all = {};
 
-	for (struct subject s = {0};
-	     !f->cluster_too_small && subject_next_of(f, SOURCE_IDS, &s);) {
-		if (!has_failed || !(s.tally.lost + s.tally.duplicated))
-			sentences_add(&all, 0, arrival_summary(f, &s));
-		story_add_unjudged(&all, f, &s);
+	for (struct subject s = {};
+	     !r->f->cluster_too_small && subject_next_of(r->f, SOURCE_IDS, &s);) {
+		if (r->v->overall != VERDICT_FAIL || !(s.tally.lost + s.tally.duplicated))
+			sentences_add(&all, 0, arrival_summary(r->f, &s));
+		story_add_unjudged(&all, r->f, &s);
 	}
 	return all;
 }
+
+static void section_ids(const struct report *r)
+{
+	struct sentences all = report_is_check_screen(r)
+				       ? story_arrivals_brief(r)
+				       : story_arrivals(r->f, r->v, nullptr,
+							r->detail == DETAIL_FULL);
+	size_t n = 0;
+
+	for (size_t i = 0; i < all.len; i++)
+		if (!(all.at[i].flags & SENTENCE_DETAIL) ||
+		    !summary_states(r->v, all.at[i].text.en))
+			all.at[n++] = all.at[i];
+	all.len = n;
+	report_add(r, all, STYLE_BAD);
+}
+
+static void entries_of_paths(const struct report *r)
+{
+	for (struct subject s = {}; subject_next_of(r->f, SOURCE_IDS, &s);) {
+		SCOPED(text_free) char *path = path_text(arrival_plan(r->f, s.ids));
+
+		if (*path)
+			report_add_entry(r, "path", message_text(path));
+	}
+}
+
+SECTION_PART(SECTION_IDS, .add = section_ids, .tell = story_arrivals,
+	     .add_entries = entries_of_paths)

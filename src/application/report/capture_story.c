@@ -1,6 +1,7 @@
-#include "application/report/capture_story.h"
-
+/* capture_story.c - the section about the clients that the capture has seen. A count that was not observed is never given as 0. */
+#include "application/analyse/steps.h"
 #include "model/kafka/kafka_error.h"
+#include "runner/report/sections/section_list.h"
 
 /* results.json has all. */
 enum { CLIENTS_SHOWN = 30, ERRORS_SHOWN = 6, DAMAGES_SHOWN = 8 };
@@ -264,46 +265,62 @@ static void story_add_unobserved(struct sentences *story, const struct verdicts 
 		story_add_detail(story, true, MESSAGE(CAPTURED_UNOBSERVED, why));
 }
 
-struct sentences story_capture_total(const struct findings *f, const struct verdicts *v)
-{
-	struct subject all = subject_of_capture(f);
-	struct sentences story = {0};
-	enum damage_kind kind;
-
-	if (!all.capture)
-		return story;
-	story = story_of_total(f, &all);
-	kind = capture_is_open(f, &all, DAMAGE_LOST) ? DAMAGE_LOST : DAMAGE_DUPLICATED;
-	if (capture_is_open(f, &all, kind))
-		story_add_unobserved(&story, v, subject_doubt(f, &all, kind).text);
-	return story;
-}
-
 /* 0 comes first, so that many idle clients do not hide one with damage. */
 static int client_rank(const struct captured_client *c)
 {
 	return c->n_damages || c->n_unobserved ? 0 : c->produces || c->fetches ? 1 : 2;
 }
 
-struct sentences story_captured_clients(const struct findings *f,
-					const struct verdicts *v)
+static void story_add_clients(struct sentences *story, const struct findings *f,
+			      const struct capture_findings *all)
 {
-	struct subject total = subject_of_capture(f);
-	const struct capture_findings *all = total.capture;
-	struct sentences story = {0};
 	size_t shown = 0;
 
-	if (!all)
-		return story;
-	story = story_of_total(f, &total);
-	for (size_t i = 0; i < all->n_unobserved; i++)
-		story_add_unobserved(&story, v, all->unobserved[i]);
 	for (int rank = 0; rank <= 2; rank++)
 		for (size_t i = 0; i < all->n_clients; i++)
 			if (client_rank(&all->clients[i]) == rank &&
 			    shown++ < CLIENTS_SHOWN)
-				story_add_client(&story, f, &all->clients[i]);
+				story_add_client(story, f, &all->clients[i]);
 	if (shown > CLIENTS_SHOWN)
-		sentences_add(&story, 0, MESSAGE(CAPTURED_MORE, shown - CLIENTS_SHOWN));
+		sentences_add(story, 0, MESSAGE(CAPTURED_MORE, shown - CLIENTS_SHOWN));
+}
+
+/* The total, and the first reason why that may not be all; or each reason and each client. A gap that `v` states is left out. */
+static struct sentences story_capture(const struct findings *f, const struct verdicts *v,
+				      UNUSED const struct subject *of, bool is_full)
+{
+	struct subject all = subject_of_capture(f);
+
+	if (!all.capture)
+		return (struct sentences){};
+	struct sentences story = story_of_total(f, &all);
+	enum damage_kind kind = capture_is_open(f, &all, DAMAGE_LOST) ? DAMAGE_LOST
+								      : DAMAGE_DUPLICATED;
+
+	if (is_full) {
+		for (size_t i = 0; i < all.capture->n_unobserved; i++)
+			story_add_unobserved(&story, v, all.capture->unobserved[i]);
+		story_add_clients(&story, f, all.capture);
+	} else if (capture_is_open(f, &all, kind)) {
+		story_add_unobserved(&story, v, subject_doubt(f, &all, kind).text);
+	}
 	return story;
 }
+
+static void section_capture(const struct report *r)
+{
+	struct subject all = subject_of_capture(r->f);
+
+	if (!all.capture || (r->detail == DETAIL_SCREEN && r->f->cluster_too_small))
+		return;
+	if (report_is_check_screen(r) &&
+	    (r->v->overall == VERDICT_FAIL || findings_have_source(r->f, SOURCE_IDS)))
+		return;
+	if (r->detail == DETAIL_FULL)
+		report_add_phrase(r, MSG_CAPTURED_HELP);
+	report_add(r, story_capture(r->f, r->v, nullptr, r->detail == DETAIL_FULL),
+		   subject_verdict(r->f, &all, true) == VERDICT_FAIL ? STYLE_BAD
+								     : STYLE_WARNING);
+}
+
+SECTION_PART(SECTION_CAPTURE, .add = section_capture, .tell = story_capture)

@@ -5,7 +5,6 @@
 #include "runner/advice/advice.h"
 #include "runner/analyse/programs/stalls.h"
 #include "runner/analyse/subjects/acceptance.h"
-#include "runner/analyse/subjects/connectors.h"
 
 /* A problem with the advice for it. */
 struct advised_problem {
@@ -41,12 +40,12 @@ static const struct json_row client_problem_rows[] = {
 	 VALUE_LIST(struct advised_problem, steps.at, steps.len, &next_step_table), NULL},
 	JSON_ROW_END,
 };
-const struct json_table client_problem_table = {.name = "client_problem",
-						.rows = client_problem_rows};
+static const struct json_table client_problem_table = {.name = "client_problem",
+						       .rows = client_problem_rows};
 
 static json_t *client_problems_json(const void *context, const void *client)
 {
-	const struct findings *f = &((const struct results *)context)->f;
+	const struct findings *f = results_findings(context);
 	const struct application_client *c = client;
 	json_t *list = json_array();
 
@@ -78,10 +77,8 @@ static json_t *client_comeback_json(UNUSED const void *context, const void *come
 static json_t *client_sentence_json(const void *context, const void *client)
 {
 	struct subject s = subject_of_client(client);
-	struct message m = sentence_client(&((const struct results *)context)->f, &s);
-	json_t *text = value_text(m.en);
 
-	return text;
+	return value_text(sentence_client(results_findings(context), &s).en);
 }
 
 static const struct json_row application_client_rows[] = {
@@ -96,8 +93,8 @@ static const struct json_row application_client_rows[] = {
 	{"problems", VALUE_MADE("[client_problem]", client_problems_json), NULL},
 	JSON_ROW_END,
 };
-const struct json_table application_client_table = {.name = "application_client",
-						    .rows = application_client_rows};
+static const struct json_table application_client_table = {
+	.name = "application_client", .rows = application_client_rows};
 
 static json_t *checklist_bug_json(UNUSED const void *context, const void *kind)
 {
@@ -125,8 +122,8 @@ static const struct json_row checklist_rows[] = {
 	 "clients, if it was tried for others"},
 	JSON_ROW_END,
 };
-const struct json_table checklist_item_table = {.name = "checklist_item",
-						.rows = checklist_rows};
+static const struct json_table checklist_item_table = {.name = "checklist_item",
+						       .rows = checklist_rows};
 
 static json_t *acceptance_state_json(UNUSED const void *context, const void *state)
 {
@@ -146,8 +143,8 @@ static const struct json_row acceptance_rows[] = {
 	 "found, not-found, not-tried or no-client"},
 	JSON_ROW_END,
 };
-const struct json_table acceptance_table = {.name = "acceptance",
-					    .rows = acceptance_rows};
+static const struct json_table acceptance_table = {.name = "acceptance",
+						   .rows = acceptance_rows};
 
 static json_t *connector_state_json(UNUSED const void *context, const void *state)
 {
@@ -162,8 +159,8 @@ static const struct json_row connector_span_rows[] = {
 	{"trace", VALUE_AT(struct connector_span, status.trace), NULL},
 	JSON_ROW_END,
 };
-const struct json_table connector_span_table = {.name = "connector_state",
-						.rows = connector_span_rows};
+static const struct json_table connector_span_table = {.name = "connector_state",
+						       .rows = connector_span_rows};
 
 static const struct json_row connector_rows[] = {
 	{"name", VALUE_AT(struct connector_finding, name), NULL},
@@ -172,7 +169,8 @@ static const struct json_row connector_rows[] = {
 	 NULL},
 	JSON_ROW_END,
 };
-const struct json_table connector_table = {.name = "connector", .rows = connector_rows};
+static const struct json_table connector_table = {.name = "connector",
+						  .rows = connector_rows};
 
 static const struct json_row application_rows[] = {
 	{"clients",
@@ -191,12 +189,16 @@ static const struct json_row application_rows[] = {
 	 "what the run could not show"},
 	JSON_ROW_END,
 };
-const struct json_table application_table = {.name = "application",
-					     .rows = application_rows};
+static const struct json_table application_table = {.name = "application",
+						    .rows = application_rows};
 
-json_t *application_json(const void *context, const void *application)
+static json_t *application_json(const void *context, UNUSED const void *at)
 {
-	const struct application *a = *(const struct application *const *)application;
+	const struct application *a = results_findings(context)->application;
 
 	return a ? json_table_object(&application_table, a, context) : NULL;
 }
+
+RESULTS_PART(PART_APPLICATION, application_json, &application_table,
+	     &application_client_table, &client_problem_table, &connector_table,
+	     &connector_span_table, &checklist_item_table, &acceptance_table)

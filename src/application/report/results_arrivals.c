@@ -1,5 +1,5 @@
 /* results_arrivals.c - the tables of results.json for the ids of requests. */
-#include "application/report/arrival_story.h"
+#include "application/analyse/steps.h"
 #include "model/plan/request_id.h"
 #include "runner/report/json/results.h"
 
@@ -29,8 +29,8 @@ static const struct json_row arrival_stage_rows[] = {
 	{"duplicated", STAGE(found.duplicated), "occurrences beyond `times`"},
 	JSON_ROW_END,
 };
-const struct json_table arrival_stage_table = {.name = "arrival_stage",
-					       .rows = arrival_stage_rows};
+static const struct json_table arrival_stage_table = {.name = "arrival_stage",
+						      .rows = arrival_stage_rows};
 
 static json_t *arrival_stages_json(const void *context, const void *finding)
 {
@@ -77,8 +77,8 @@ static const struct json_row arrival_group_rows[] = {
 	 "the fault was in effect while one of the requests was under way"},
 	JSON_ROW_END,
 };
-const struct json_table arrival_group_table = {.name = "arrival_group",
-					       .rows = arrival_group_rows};
+static const struct json_table arrival_group_table = {.name = "arrival_group",
+						      .rows = arrival_group_rows};
 
 static json_t *arrival_groups_json(const void *context, const void *finding)
 {
@@ -101,17 +101,10 @@ static json_t *arrival_groups_json(const void *context, const void *finding)
 	return list;
 }
 
-static json_t *arrival_workload_json(const void *context, const void *workload)
-{
-	const struct results *r = context;
-
-	return value_text(r->header.plan.workloads[*(const size_t *)workload].name);
-}
-
 #define ARRIVAL(member) VALUE_AT(struct arrival_finding, member)
 static const struct json_row arrival_rows[] = {
-	{"workload",
-	 VALUE_BY(struct arrival_finding, workload, "s", arrival_workload_json), NULL},
+	{"workload", VALUE_BY(struct arrival_finding, workload, "s", workload_index_json),
+	 NULL},
 	{"accepted", ARRIVAL(tally.acked), "requests that succeeded, warm-up included"},
 	{"refused", ARRIVAL(tally.rejected), "requests with another response"},
 	{"unknown", ARRIVAL(tally.unknown), "requests without a response"},
@@ -147,14 +140,17 @@ static const struct json_row arrival_rows[] = {
 	{"code", VALUE_CODE(struct arrival_finding, doubt_code), "of the doubt"},
 	JSON_ROW_END,
 };
-const struct json_table arrival_table = {.name = "arrival", .rows = arrival_rows};
+static const struct json_table arrival_table = {.name = "arrival", .rows = arrival_rows};
 
-json_t *arrivals_json(const void *context, const void *findings)
+static json_t *arrivals_json(const void *context, UNUSED const void *at)
 {
-	const struct findings *f = findings;
+	const struct findings *f = results_findings(context);
 
 	if (!f->n_arrivals)
 		return NULL;
 	return json_table_list(&arrival_table, f->arrivals, f->n_arrivals,
 			       sizeof(*f->arrivals), context);
 }
+
+RESULTS_PART(PART_ARRIVALS, arrivals_json, &arrival_table, &arrival_stage_table,
+	     &arrival_group_table)

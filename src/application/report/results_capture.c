@@ -1,6 +1,6 @@
 /* results_capture.c - the tables of results.json for the clients that the capture has seen. */
+#include "application/analyse/steps.h"
 #include "model/kafka/kafka_error.h"
-#include "runner/analyse/subjects/captured_clients.h"
 #include "runner/report/json/results.h"
 
 #define ACTION_HELP "index in `actions` of the fault of that moment"
@@ -28,8 +28,8 @@ static const struct json_row client_pause_rows[] = {
 	{"action", VALUE_KNOWN(struct client_pause, outage.action), ACTION_HELP},
 	JSON_ROW_END,
 };
-const struct json_table client_pause_table = {.name = "client_pause",
-					      .rows = client_pause_rows};
+static const struct json_table client_pause_table = {.name = "client_pause",
+						     .rows = client_pause_rows};
 
 static const struct json_row client_return_rows[] = {
 	{"of", VALUE_BY(struct client_return, is_of_fetches, "s", captured_role_json),
@@ -41,8 +41,8 @@ static const struct json_row client_return_rows[] = {
 	 "the first success from then on"},
 	JSON_ROW_END,
 };
-const struct json_table client_return_table = {.name = "client_return",
-					       .rows = client_return_rows};
+static const struct json_table client_return_table = {.name = "client_return",
+						      .rows = client_return_rows};
 
 static json_t *captured_error_name_json(UNUSED const void *context, const void *code)
 {
@@ -60,8 +60,8 @@ static const struct json_row client_error_rows[] = {
 	{"last_ns", ERROR_AT(last_ns), NULL},
 	JSON_ROW_END,
 };
-const struct json_table client_error_table = {.name = "client_error",
-					      .rows = client_error_rows};
+static const struct json_table client_error_table = {.name = "client_error",
+						     .rows = client_error_rows};
 
 #define GROUP(member) VALUE_AT(struct client_group, member)
 static const struct json_row client_group_rows[] = {
@@ -78,8 +78,8 @@ static const struct json_row client_group_rows[] = {
 	{"last_commit_ns", VALUE_INSTANT(struct client_group, last_commit_ns), NULL},
 	JSON_ROW_END,
 };
-const struct json_table client_group_table = {.name = "client_group",
-					      .rows = client_group_rows};
+static const struct json_table client_group_table = {.name = "client_group",
+						     .rows = client_group_rows};
 
 static json_t *damage_kind_json(UNUSED const void *context, const void *kind)
 {
@@ -99,8 +99,8 @@ static const struct json_row client_damage_rows[] = {
 	{"action", VALUE_KNOWN(struct client_damage, damage.action), ACTION_HELP},
 	JSON_ROW_END,
 };
-const struct json_table client_damage_table = {.name = "client_damage",
-					       .rows = client_damage_rows};
+static const struct json_table client_damage_table = {.name = "client_damage",
+						      .rows = client_damage_rows};
 
 #define RECORDS(member) VALUE_AT(struct tally, member)
 static const struct json_row client_records_rows[] = {
@@ -117,8 +117,8 @@ static const struct json_row client_records_rows[] = {
 	{"abandoned", RECORDS(abandoned), "neither acknowledged, stored nor sent again"},
 	JSON_ROW_END,
 };
-const struct json_table client_records_table = {.name = "client_records",
-						.rows = client_records_rows};
+static const struct json_table client_records_table = {.name = "client_records",
+						       .rows = client_records_rows};
 
 static json_t *captured_family_json(UNUSED const void *context, const void *family)
 {
@@ -219,8 +219,8 @@ static const struct json_row captured_client_rows[] = {
 	 "the wording may change"},
 	JSON_ROW_END,
 };
-const struct json_table captured_client_table = {.name = "captured_client",
-						 .rows = captured_client_rows};
+static const struct json_table captured_client_table = {.name = "captured_client",
+							.rows = captured_client_rows};
 
 static json_t *captured_no_doubt_json(UNUSED const void *context, const void *doubt)
 {
@@ -246,11 +246,15 @@ static const struct json_row capture_rows[] = {
 	 "what limits all clients; the wording may change"},
 	JSON_ROW_END,
 };
-const struct json_table capture_table = {.name = "capture", .rows = capture_rows};
+static const struct json_table capture_table = {.name = "capture", .rows = capture_rows};
 
-json_t *capture_json(const void *context, const void *findings)
+static json_t *capture_json(const void *context, UNUSED const void *at)
 {
-	const struct findings *f = findings;
+	const struct findings *f = results_findings(context);
 
 	return f->capture ? json_table_object(&capture_table, f->capture, context) : NULL;
 }
+
+RESULTS_PART(PART_CAPTURE, capture_json, &capture_table, &captured_client_table,
+	     &client_records_table, &client_damage_table, &client_group_table,
+	     &client_error_table, &client_pause_table, &client_return_table)

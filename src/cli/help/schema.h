@@ -22,7 +22,9 @@ struct schema_row {
 	const struct json_table *table;   /* an object */
 	const struct json_table *list_of; /* a list of objects */
 };
-extern const struct schema_row schema_rows[];
+extern struct schema_row schema_rows[];
+/* A product adds its rows before main(). `before` names a row of schema_output.c. */
+void schema_row_insert(struct schema_row row, const char *before);
 
 /* Indented, with a line end. Caller frees. */
 char *schema_text(const struct schema_row *row);

@@ -5,16 +5,14 @@
 #include "cli/help/schema_json.h"
 #include "cli/help/status.h"
 #include "cli/help/validated.h"
-#include "predict/report/check_json.h"
-#include "predict/report/forecast_json.h"
-#include "predict/report/sweep_json.h"
-#include "predict/report/what_if_json.h"
 #include "runner/record/description_json.h"
 #include "runner/record/event_json.h"
 #include "runner/report/compare/compare.h"
 #include "runner/report/json/history_json.h"
 #include "runner/report/json/results.h"
 #include "runner/report/run_summary.h"
+
+#include <assert.h>
 
 /* ---- report/render/json_table.h: results.json, and what commands print ---- */
 
@@ -169,7 +167,9 @@ static json_t *schema_of_description(UNUSED json_t *defs)
 
 /* ---- all of them ---- */
 
-const struct schema_row schema_rows[] = {
+constexpr size_t SCHEMAS_MOST = 24;
+
+struct schema_row schema_rows[SCHEMAS_MOST] = {
 	{"scenario", "A scenario of kchaos", .make = schema_of_scenario},
 	{"results", "Results of a run of kchaos (results.json)", .table = &results_table},
 	{"events", "A line of an event stream of kchaos (*.jsonl)",
@@ -184,14 +184,29 @@ const struct schema_row schema_rows[] = {
 	{"up", "What `kchaos up --json` prints", .table = &started_cluster_table},
 	{"do", "What `kchaos do --json` prints", .table = &done_action_table},
 	{"status", "What `kchaos status --json` prints", .table = &status_table},
-	{"plan", "What `kchaos plan SCENARIO --json` prints", .table = &forecast_table},
-	{"plan-run", "What `kchaos plan RUN --json` prints",
-	 .table = &forecast_check_table},
-	{"sweep", "What `kchaos sweep --json` prints", .table = &sweep_table_json},
-	{"what-if", "What `kchaos what-if --json` prints", .table = &what_if_table},
 	{"validate", "What `kchaos validate --json` prints", .list_of = &validated_table},
-	{0},
 };
+
+void schema_row_insert(struct schema_row row, const char *before)
+{
+	struct schema_row *at = schema_rows + SCHEMAS_MOST - 2;
+
+	assert(!at->name);
+	for (; !at->name || strcmp(at->name, before) != 0; at--)
+		at[1] = at[0];
+	at[1] = at[0];
+	at[0] = row;
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): a part has no parts */
+static void schema_define_objects(json_t *defs, const struct json_table *t)
+{
+	for (const struct json_table *const *o = t->objects; o && *o; o++)
+		if ((*o)->rows)
+			schema_put(defs, (*o)->name, schema_of_table(*o));
+		else
+			schema_define_objects(defs, *o);
+}
 
 char *schema_text(const struct schema_row *row)
 {
@@ -201,8 +216,7 @@ char *schema_text(const struct schema_row *row)
 	if (row->make)
 		return schema_finish(row->make(defs), row->title, defs);
 	schema = schema_of_table(t);
-	for (const struct json_table *const *o = t->objects; o && *o; o++)
-		schema_put(defs, (*o)->name, schema_of_table(*o));
+	schema_define_objects(defs, t);
 	return schema_finish(row->list_of ? schema_list(schema, 0) : schema, row->title,
 			     defs);
 }

@@ -47,12 +47,8 @@ static int as_short_text(const struct report_request *t, struct strbuf *out,
 static int as_summary(const struct report_request *t, struct strbuf *out,
 		      UNUSED struct err *e)
 {
-	for (size_t i = 0; i < t->len; i++) {
-		const struct loaded_run *r = &t->runs[i];
-		struct run_tables tables = {r->tables, r->n_tables};
-
-		report_markdown(&r->f, &r->v, &tables, out);
-	}
+	for (size_t i = 0; i < t->len; i++)
+		report_markdown(&t->runs[i].f, &t->runs[i].v, out);
 	return 0;
 }
 

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "cli/output/console.h"
 #include "runner/report/ci/github.h"
+#include "runner/report/ci/summary.h"
 
 /* Other steps' and runs' sections stay. */
 static int github_append_file(const char *path, const struct strbuf *text, struct err *e)
@@ -38,7 +39,7 @@ void github_write_report_in_ci(const struct loaded_run *run)
 	struct strbuf text = STRBUF_INIT;
 
 	if (summary && *summary) {
-		github_summary(run, &text);
+		report_markdown(&run->f, &run->v, &text);
 		github_append_summary(strbuf_text(&text), summary);
 		strbuf_clear(&text);
 	}

@@ -5,6 +5,7 @@
 #include "model/run/header.h"
 #include "predict/check/run_compose.h"
 #include "runner/analyse/cluster/peculiarities.h"
+#include "runner/analyse/findings/analysis_step.h"
 #include "runner/analyse/findings/phase_name.h"
 #include "runner/analyse/subjects/subject.h"
 
@@ -464,16 +465,16 @@ static int forecast_check_draws(const struct forecast_check *o)
 	return draws * 10 >= (double)DRAWS_LEAST ? DRAWS_LEAST : 0;
 }
 
-static void find_seen_phases(struct forecast_check *o, const struct description *states,
-			     size_t n_states)
+static void find_seen_phases(struct forecast_check *o)
 {
 	const struct findings *f = o->findings;
+	const struct description *states = f->run->snapshots;
 	size_t n = f->run->header.plan.n_phases;
 
 	o->seen = xcalloc(n + 1, sizeof(*o->seen));
 	for (size_t i = 0; i < n; i++)
 		o->seen[i].length_ns = f->phases[i].end_ns - f->phases[i].begin_ns;
-	for (size_t i = 0; i < n_states; i++)
+	for (size_t i = 0; i < f->run->n_snapshots; i++)
 		if (states[i].phase >= 0 && states[i].phase < (int)n)
 			o->seen[states[i].phase].state = &states[i];
 	find_seen_actions(o);
@@ -498,15 +499,15 @@ static void forecast_check_cells(struct forecast_check *o, struct findings *f)
 		}
 }
 
-void forecast_check_make(struct forecast_check *o, struct findings *f,
-			 const struct description *states, size_t n_states)
+static void find_forecast(struct findings *f, UNUSED const struct records *records)
 {
+	struct forecast_check *o = f->forecast = xcalloc(1, sizeof(*o));
 	const struct run_header *h = &f->run->header;
 	struct forecast_input in = {.plan = &h->plan, .topology = &h->topology};
 
-	*o = (struct forecast_check){.findings = f};
+	o->findings = f;
 	read_run_settings(o);
-	find_seen_phases(o, states, n_states);
+	find_seen_phases(o);
 	in.settings = &o->settings.failover;
 	in.traits = o->settings.traits;
 	in.seen = o->seen;
@@ -519,12 +520,13 @@ void forecast_check_make(struct forecast_check *o, struct findings *f,
 		*GROW(o->losses, o->n_losses) = make_loss(o, &s);
 }
 
-void forecast_check_release(struct forecast_check *o)
+static void release_forecast(struct findings *f)
 {
-	const struct plan *plan = o->findings ? &o->findings->run->header.plan : NULL;
-	size_t n = plan ? plan->n_phases : 0;
+	struct forecast_check *o = f->forecast;
 
-	for (size_t i = 0; i < n; i++) {
+	if (!o)
+		return;
+	for (size_t i = 0; i < f->run->header.plan.n_phases; i++) {
 		for (size_t k = 0; k < o->seen[i].n_actions; k++)
 			ids_release(&o->seen[i].actions[k].nodes);
 		free(o->seen[i].actions);
@@ -534,5 +536,7 @@ void forecast_check_release(struct forecast_check *o)
 	free(o->losses);
 	forecast_release(&o->forecast);
 	compose_settings_release(&o->settings);
-	*o = (struct forecast_check){0};
+	free(o);
 }
+
+ANALYSIS_STEP(STEP_FORECAST, .find = find_forecast, .release = release_forecast)

@@ -7,8 +7,8 @@
  * Where the timeouts are unknown, there is a claim only if it does not depend on them: no outage,
  * or one to the end of the phase. Without min.insync.replicas there is none.
  *
- * Owner: the caller of forecast_check_make(); the findings are borrowed until forecast_check_release(). Threads: one.
- * Fails: never.
+ * It is STEP_FORECAST, and sets `expected` in the findings of each phase with a claim.
+ * Owner: the findings. Threads: one. Fails: never.
  */
 #ifndef PREDICT_CHECK_FORECAST_CHECK_H
 #define PREDICT_CHECK_FORECAST_CHECK_H
@@ -78,12 +78,6 @@ struct forecast_check {
 	struct checked_loss *losses;
 	size_t n_losses;
 };
-
-/* `states`: recorded at the starts of phases. Sets `expected` in the findings of each phase with a
- * claim; it is valid until forecast_check_release(). */
-void forecast_check_make(struct forecast_check *o, struct findings *f,
-			 const struct description *states, size_t n_states);
-void forecast_check_release(struct forecast_check *o);
 
 /* A table of all phases and workloads, and a sentence for each difference. */
 void forecast_check_text(const struct forecast_check *o, struct strbuf *out);

@@ -6,6 +6,7 @@
 #include "compose/compose.h"
 #include "compose/nodes/compose_settings.h"
 #include "model/plan/survival.h"
+#include "predict/check/forecast_check.h"
 #include "predict/report/check_json.h"
 #include "predict/report/forecast_json.h"
 #include "predict/simulation/forecast.h"
@@ -115,9 +116,9 @@ static int plan_run(const struct cli *cli, struct err *e)
 	if (loaded_run_open(&run, cli->args[0], false, e) < 0)
 		return -1;
 	if (cli->count[OPTION_JSON])
-		forecast_check_json(&run.forecast, &out);
+		forecast_check_json(run.f.forecast, &out);
 	else if (!cli->count[OPTION_QUIET])
-		forecast_check_text(&run.forecast, &out);
+		forecast_check_text(run.f.forecast, &out);
 	cli_print(&out);
 	loaded_run_close(&run);
 	return 0;

@@ -8,6 +8,7 @@
 #include "predict/cli/what_if_wait.h"
 #include "predict/report/remedy_json.h"
 #include "predict/report/what_if_json.h"
+#include "predict/what_if/what_if_text.h"
 
 static const int safety_exit_codes[] = {
 	[SAFETY_SAFE] = 0, [SAFETY_UNSAFE] = 1, [SAFETY_UNKNOWN] = 4};

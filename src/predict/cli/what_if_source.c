@@ -10,6 +10,7 @@
 #include "predict/input/live_state.h"
 #include "predict/input/stated_facts.h"
 #include "predict/input/tool_output.h"
+#include "predict/what_if/what_if_text.h"
 #include "runner/admin/cluster_description.h"
 
 /* A node that responds does so in a fraction of it. */

@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "predict/report/forecast_json.h"
 #include "predict/report/remedy_json.h"
+#include "predict/what_if/what_if_text.h"
 
 #include <string.h>
 

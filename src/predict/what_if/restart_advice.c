@@ -6,6 +6,7 @@
 #include "model/cluster/topology.h"
 #include "model/failures/node_names.h"
 #include "predict/simulation/forecast.h"
+#include "predict/what_if/what_if_text.h"
 
 enum { BLOCKING_SHOWN = 10, COMMANDS_SHOWN = 10, TOPICS_NAMED = 8 };
 

@@ -1,6 +1,6 @@
 /* what_if_missing.c - what an answer lacks, and how to get it. */
 #include "base/utf8.h"
-#include "model/failures/what_if.h"
+#include "predict/what_if/what_if_text.h"
 
 enum { CAUSE_CHARS_MAX = 400 };
 

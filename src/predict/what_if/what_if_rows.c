@@ -1,7 +1,7 @@
 /* what_if_rows.c - the table of a what-if analysis: a row for each node, rack and pair. */
 #include "base/layout.h"
 #include "base/mem.h"
-#include "model/failures/what_if.h"
+#include "predict/what_if/what_if_text.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* what_if_text.c - a what-if analysis on one screen. */
+#include "predict/what_if/what_if_text.h"
 #include "base/mem.h"
 #include "model/cluster/topology.h"
-#include "model/failures/what_if.h"
 #include "predict/simulation/forecast.h"
 
 #include <string.h>

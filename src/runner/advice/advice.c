@@ -4,7 +4,7 @@
 #include "base/mem.h"
 #include "model/kafka/image_maker.h"
 #include "model/run/health.h"
-#include "runner/analyse/subjects/connectors.h"
+#include "runner/analyse/subjects/application.h"
 
 /* clang-format off */
 /* What is looked for after an expectation failed, and where to look if nothing is found. */

@@ -3,18 +3,11 @@
 
 #include "base/str.h"
 #include "model/run/watched.h"
+#include "runner/analyse/cluster/failover.h"
 
 enum node_condition advice_node_state(const struct findings *f, int32_t id, int64_t at_ns)
 {
-	size_t node = topology_index(&f->run->header.topology, id);
-
-	for (size_t i = 0; i < f->n_node_spans; i++) {
-		const struct node_span *x = &f->node_spans[i];
-
-		if (x->node == node && x->from_ns < at_ns && x->to_ns >= at_ns)
-			return x->state;
-	}
-	return NODE_UNKNOWN;
+	return node_state_before(f, topology_index(&f->run->header.topology, id), at_ns);
 }
 
 bool node_condition_is_down(enum node_condition state)

@@ -91,8 +91,6 @@ void advise_sole_timeout(struct advice_search *s, const struct timed_wait *wait)
 
 void advise_on_outages(struct advice_search *s);
 void advise_on_quorum(struct advice_search *s);
-/* The length from which on one outage makes the expectation fail; -1: there is none. */
-int64_t advice_outage_limit_ns(const struct expect_plan *x);
 /* When a broker was first reported as fenced within `within`; NEVER: it was not. */
 int64_t advice_fenced_ns(const struct findings *f, int32_t node, struct span within);
 /* The sessions of all brokers start again when another controller becomes active. */

@@ -5,15 +5,13 @@
 
 #include <inttypes.h>
 
+struct fix_section fix_sections[FIX_SECTIONS];
+
 const struct fix_row *fix_row_at(size_t index)
 {
-	static const struct fix_section *const sections[] = {
-		&outage_fixes, &timeout_fixes, &client_fixes,
-		&record_fixes, &cluster_fixes, &application_fixes};
-
-	for (size_t i = 0; i < ARRAY_LEN(sections); index -= sections[i++]->len)
-		if (index < sections[i]->len)
-			return &sections[i]->rows[index];
+	for (size_t i = 0; i < FIX_SECTIONS; index -= fix_sections[i++].len)
+		if (index < fix_sections[i].len)
+			return &fix_sections[i].rows[index];
 	return NULL;
 }
 

@@ -153,13 +153,21 @@ struct fix_row {
 #define SAYS(id)  .has_words = true, .words = MSG_##id
 #define COSTS(id) .has_cost = true, .cost = MSG_##id
 
-struct fix_section {
+/* The parts of the table, in its order. */
+enum {
+	OUTAGE_FIXES,
+	TIMEOUT_FIXES,
+	CLIENT_FIXES,
+	RECORD_FIXES,
+	CLUSTER_FIXES,
+	APPLICATION_FIXES,
+	FIX_SECTIONS
+};
+extern struct fix_section {
 	const struct fix_row *rows;
 	size_t len;
-};
-#define FIX_SECTION(name, rows) const struct fix_section name = {rows, ARRAY_LEN(rows)}
-extern const struct fix_section outage_fixes, timeout_fixes, client_fixes, record_fixes,
-	cluster_fixes, application_fixes;
+} fix_sections[FIX_SECTIONS];
+#define FIX_SECTION(id, rows) REGISTER_ROW(fix_sections, id, rows, ARRAY_LEN(rows))
 
 /* NULL after the last one. */
 const struct fix_row *fix_row_at(size_t index);

@@ -388,4 +388,4 @@ static const struct fix_row client_fix_rows[] = {
 	{"idle-member", FIX_CALM_GROUP, ANY_CAUSE, RANK_DECIDES, {if_member_is_idle}, SAYS(REMEDY_IDLE_MEMBER)},
 };
 /* clang-format on */
-FIX_SECTION(client_fixes, client_fix_rows);
+FIX_SECTION(CLIENT_FIXES, client_fix_rows)

@@ -321,4 +321,4 @@ static const struct fix_row cluster_fix_rows[] = {
 	{"ignore-change", FIX_DATA, ANY_CAUSE, RANK_USUAL, .unless = {if_change_is_known}, SAYS(FIX_DATA_INTENDED)},
 };
 /* clang-format on */
-FIX_SECTION(cluster_fixes, cluster_fix_rows);
+FIX_SECTION(CLUSTER_FIXES, cluster_fix_rows)

@@ -568,4 +568,4 @@ static const struct fix_row outage_fix_rows[] = {
 		.change = {OF_CLIENT("partition.assignment.strategy"), CHANGE_TO, NULL, value_cooperative}},
 };
 /* clang-format on */
-FIX_SECTION(outage_fixes, outage_fix_rows);
+FIX_SECTION(OUTAGE_FIXES, outage_fix_rows)

@@ -170,4 +170,4 @@ static const struct fix_row record_fix_rows[] = {
 	{"keep-running", FIX_STALL, ANY_CAUSE, RANK_DECIDES, .say = say_keep_running},
 };
 /* clang-format on */
-FIX_SECTION(record_fixes, record_fix_rows);
+FIX_SECTION(RECORD_FIXES, record_fix_rows)

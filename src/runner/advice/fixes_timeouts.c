@@ -234,7 +234,7 @@ static const struct fix_row timeout_fix_rows[] = {
 		.applies = "a producer hangs or dies within a transaction"},
 };
 /* clang-format on */
-FIX_SECTION(timeout_fixes, timeout_fix_rows);
+FIX_SECTION(TIMEOUT_FIXES, timeout_fix_rows)
 
 void advise_timeout(struct advice_search *s, const struct timed_wait *wait)
 {

@@ -315,7 +315,7 @@ static void advise_on_transaction(struct advice_search *s, const struct failed_o
 /* ---- the outages of an expectation ---- */
 
 /* A median or a number of records may fail for other reasons than one outage. */
-int64_t advice_outage_limit_ns(const struct expect_plan *x)
+static int64_t advice_outage_limit_ns(const struct expect_plan *x)
 {
 	const struct expect_row *row = expect_row_find(x->kind);
 

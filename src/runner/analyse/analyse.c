@@ -2,7 +2,6 @@
 
 #include "base/mem.h"
 #include "model/plan/survival.h"
-#include "runner/analyse/cluster/ailments.h"
 #include "runner/analyse/cluster/clocks.h"
 #include "runner/analyse/cluster/lapsed_fault.h"
 #include "runner/analyse/cluster/steps.h"
@@ -10,6 +9,7 @@
 #include "runner/analyse/common/partition_history.h"
 #include "runner/analyse/common/steps.h"
 #include "runner/analyse/coverage/coverage.h"
+#include "runner/analyse/findings/analysis_step.h"
 #include "runner/analyse/history/examples.h"
 #include "runner/analyse/notes.h"
 #include "runner/analyse/programs/programs.h"
@@ -17,10 +17,6 @@
 #include "runner/analyse/reasons/steps.h"
 #include "runner/analyse/records/losses.h"
 #include "runner/analyse/records/steps.h"
-#include "runner/analyse/subjects/application.h"
-#include "runner/analyse/subjects/arrivals.h"
-#include "runner/analyse/subjects/captured_clients.h"
-#include "runner/analyse/subjects/data_entries.h"
 #include "runner/analyse/workloads/steps.h"
 
 static void release_records(struct records *records, size_t n)
@@ -49,14 +45,16 @@ static int load_records(struct records **out, const struct run *run, struct err 
 int findings_make_outline(struct findings *f, const struct run *run,
 			  const struct record_query *asked, struct err *e)
 {
+	const struct analysis_step *capture = &analysis_steps[STEP_CAPTURE];
+
 	*f = (struct findings){.run = run};
 	find_phases(f);
-	find_health(f);
+	STEP_CALL(STEP_HEALTH, find, f, nullptr);
 	find_actions(f);
 	find_exits(f);
 	find_lapsed_fault(f);
 	find_programs(f);
-	if (find_captured_clients(f, asked, e) == 0)
+	if (!capture->read || capture->read(f, asked, e) == 0)
 		return 0;
 	findings_release(f);
 	return err_wrap(e, "cannot analyse '%s'", run->dir);
@@ -99,15 +97,15 @@ int findings_make_without(struct findings *f, const struct run *run,
 	find_losses(f, records);
 	find_skips(f, records);
 	find_nonmonotonic_polls(f, records);
-	find_arrivals(f, records);
-	find_user_data(f);
+	STEP_CALL(STEP_IDS, find, f, records);
+	STEP_CALL(STEP_USER_DATA, find, f, records);
 	find_transactions(f, records);
 	find_read_back(f);
 	find_replicas(f);
 	find_disks(f);
 	find_log_patterns(f);
 	find_notes(f, records);
-	find_application(f, records);
+	STEP_CALL(STEP_APPLICATION, find, f, records);
 	find_coverage(f);
 	find_examples(f, records);
 	release_records(records, run->header.plan.n_workloads);
@@ -160,10 +158,11 @@ static void release_actions(struct findings *f)
 
 void findings_release(struct findings *f)
 {
-	coverage_release(f);
-	application_release(f);
 	const struct plan *plan = f->run ? &f->run->header.plan : NULL;
 
+	for (size_t id = STEP_COUNT; id-- > 0;)
+		STEP_CALL(id, release, f);
+	coverage_release(f);
 	for (size_t i = 0; plan && f->phases && i < plan->n_phases; i++)
 		free(f->phases[i].why);
 	free(f->user_waits.at);
@@ -181,8 +180,6 @@ void findings_release(struct findings *f)
 	if (plan)
 		partition_histories_release(f);
 	losses_release(f);
-	captured_clients_release(f);
-	arrivals_release(f);
 	release_actions(f);
 	release_exits(f);
 	release_programs(f);
@@ -190,12 +187,6 @@ void findings_release(struct findings *f)
 	partition_outages_release(&f->partition_outages);
 	cluster_design_release(&f->design);
 	changes_release(&f->changes);
-	if (f->health)
-		health_release(f->health);
-	free(f->health);
-	if (f->user_data)
-		user_data_release(f->user_data);
-	free(f->user_data);
 	free(f->skips);
 	free(f->damaged.at);
 	free(f->phases);

@@ -1,9 +1,11 @@
 #include "runner/expect/doubts.h"
 
+#include "runner/analyse/cluster/ailments.h"
 #include "runner/analyse/cluster/lapsed_fault.h"
 #include "runner/analyse/subjects/subject.h"
 
-struct caveat *lapsed_fault_caveat(const struct findings *f, int64_t to_ns)
+/* NULL: no node has lost a fault before `to_ns`. */
+static struct caveat *lapsed_fault_caveat(const struct findings *f, int64_t to_ns)
 {
 	return f->lapse && f->lapse->at_ns < to_ns
 		       ? caveat_new(CODE_ACTION_UNPROVEN, lapsed_fault_message(f))
@@ -93,4 +95,16 @@ void remark_add_noise(struct verdicts *v, const struct findings *f)
 						plan->workloads[w].late_after_ns),
 					message_duration(f->workloads[w].steady_p99_ns)));
 	}
+}
+
+void evaluation_leave_out_stranded(struct evaluation *j)
+{
+	if (j->verdict != VERDICT_INCONCLUSIVE || j->plan->n_topics != 1 ||
+	    !canary_is_stranded(j->f))
+		return;
+	caveat_free(j->caveat);
+	j->caveat = NULL;
+	j->observed = MESSAGE_PLAIN(HEALTH_CANARY_OUT);
+	j->verdict = VERDICT_PASS;
+	j->is_idle = true;
 }

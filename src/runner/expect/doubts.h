@@ -9,9 +9,6 @@
 #include "runner/expect/evaluation.h"
 #include "runner/expect/verdict.h"
 
-/* NULL: no node has lost a fault before `to_ns`. */
-struct caveat *lapsed_fault_caveat(const struct findings *f, int64_t to_ns);
-
 /* An `until` that later phases rely on has timed out before the evaluation's phase; else NULL. */
 struct caveat *evaluation_earlier_until_caveat(const struct evaluation *j);
 /* That, a lapsed fault, or evaluation_scope_caveat(): why the run did not go as planned up to the end of the scope; or NULL. */

@@ -219,6 +219,8 @@ struct caveat *evaluation_gap_caveat(const struct evaluation *j);
 /* The same for one anywhere in the scope that could hide an outage over the limit. */
 struct caveat *evaluation_long_gap_caveat(const struct evaluation *j, int64_t limit_ns);
 
+/* Has `lag` the key `at: end`? */
+bool lag_is_at_end(const struct evaluation *j);
 /* `lag` with a `group`. */
 void evaluate_group_lag(struct evaluation *j, struct message *expected);
 

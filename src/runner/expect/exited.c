@@ -1,4 +1,5 @@
 /* exited - how often a node or another service ended although no action stopped it. */
+#include "base/mem.h"
 #include "runner/analyse/cluster/exits.h"
 #include "runner/analyse/subjects/subject.h"
 #include "runner/expect/culprits.h"
@@ -47,6 +48,18 @@ static size_t exited_count(const struct evaluation *j, struct message *observed,
 		    : n   ? named
 			  : MESSAGE_PLAIN(EXITS_NONE);
 	return n;
+}
+
+static struct message exit_unconnected(const struct findings *f,
+				       const struct exit_finding *x)
+{
+	SCOPED(text_free) char *tried = exit_foreign_addresses(f, x);
+
+	if (!tried)
+		return MESSAGE_NONE;
+	SCOPED(text_free) char *brokers = topology_bootstrap(&f->run->header.topology);
+
+	return MESSAGE(APP_NEVER_CONNECTED, x->program, tried, brokers);
 }
 
 /* NULL: there are too many exits also without those that a wrong address or the replacement of Kafka may have caused. */

@@ -1,9 +1,9 @@
 /* lag - how far a consuming workload was behind. */
-#include "base/mem.h"
 #include "runner/analyse/common/lag.h"
+#include "base/mem.h"
 #include "runner/expect/busy.h"
 
-static bool lag_is_at_end(const struct evaluation *j)
+bool lag_is_at_end(const struct evaluation *j)
 {
 	return strcmp(params_text(&j->x->params, "at", "any"), "end") == 0;
 }

@@ -180,11 +180,6 @@ static void evaluate_stalled(struct evaluation *j, struct message *expected)
 
 /* ---- lag ---- */
 
-static bool group_lag_is_at_end(const struct evaluation *j)
-{
-	return strcmp(params_text(&j->x->params, "at", "any"), "end") == 0;
-}
-
 static struct caveat *drained_caveat(const struct watch_finding *w, bool is_exceeded)
 {
 	if (w->stopped_program)
@@ -218,8 +213,8 @@ static int64_t group_lag_seen(const struct watch_finding *w, struct span s)
 static void group_lag_check(struct evaluation *j, const struct subject *group)
 {
 	const struct watch_finding *w = group->watch;
-	bool is_drain = group_lag_is_at_end(j) && j->x->phase < 0;
-	struct span s = {group_lag_is_at_end(j) ? j->to_ns : j->from_ns, j->to_ns};
+	bool is_drain = lag_is_at_end(j) && j->x->phase < 0;
+	struct span s = {lag_is_at_end(j) ? j->to_ns : j->from_ns, j->to_ns};
 	int64_t lag = is_drain ? w->end_lag : watch_lag_within(w, s);
 	struct measured_value r = {
 		.value = (double)lag,
@@ -244,7 +239,7 @@ void evaluate_group_lag(struct evaluation *j, struct message *expected)
 {
 	*expected = MESSAGE(EXPECT_GROUP_LAG, expectation_watched_subject(j),
 			    evaluation_count(evaluation_num(j, "records")));
-	if (group_lag_is_at_end(j))
+	if (lag_is_at_end(j))
 		*expected = MESSAGE(EXPECT_GROUP_LAG_END, *expected);
 	watches_check(j, group_lag_check);
 }

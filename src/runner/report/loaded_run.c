@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "predict/check/run_compose.h"
 #include "runner/analyse/analyse.h"
+#include "runner/analyse/findings/analysis_step.h"
 #include "runner/record/reader.h"
 #include "runner/report/folder.h"
 
@@ -12,12 +13,10 @@ static int work_out(struct loaded_run *t, unsigned rigour, struct err *e)
 	if (run_check_events(&t->run, e) < 0)
 		return -1;
 	run_add_compose_settings(&t->run);
-	t->tables = t->run.snapshots;
-	t->n_tables = t->run.n_snapshots;
 	if (findings_make(&t->f, &t->run, e) < 0)
 		return -1;
 	verdicts_make(&t->v, &t->f, rigour);
-	forecast_check_make(&t->forecast, &t->f, t->tables, t->n_tables);
+	STEP_CALL(STEP_FORECAST, find, &t->f, nullptr);
 	return 0;
 }
 
@@ -36,7 +35,6 @@ int loaded_run_open(struct loaded_run *t, const char *dir, unsigned rigour, stru
 
 void loaded_run_close(struct loaded_run *t)
 {
-	forecast_check_release(&t->forecast);
 	verdicts_release(&t->v);
 	findings_release(&t->f);
 	run_close(&t->run);

@@ -8,7 +8,6 @@
 
 #include "base/strbuf.h"
 #include "model/cluster/description.h"
-#include "predict/check/forecast_check.h"
 #include "runner/expect/verdict.h"
 
 struct tree;
@@ -18,10 +17,6 @@ struct loaded_run {
 	struct run run;
 	struct findings f;
 	struct verdicts v;
-	/* at the phases' boundaries, in order; none: an earlier version's run */
-	struct description *tables;
-	size_t n_tables;
-	struct forecast_check forecast; /* compared with `f` */
 };
 
 /* Reads and judges `dir`, of which nothing is changed; `rigour` as in verdicts_make(). -1: nothing is

@@ -4,9 +4,9 @@
  */
 #include "kit.h"
 
+#include "application/analyse/steps.h"
 #include "application/capture/decoder_parts.h"
 #include "base/file.h"
-#include "runner/analyse/subjects/captured_clients.h"
 
 #include <unistd.h>
 

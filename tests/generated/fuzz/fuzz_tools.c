@@ -6,9 +6,9 @@
 
 #include "base/utf8.h"
 #include "model/failures/node_names.h"
-#include "model/failures/what_if.h"
 #include "predict/input/tool_output.h"
 #include "predict/report/what_if_json.h"
+#include "predict/what_if/what_if_text.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /*
- * without_rule.c - the results of a run without one row of analyse/application/rules.h.
+ * without_rule.c - the results of a run without one row of application/analyse/clients/rules.h.
  *
  *     without_rule             the name of each row, and the run that shows it
  *     without_rule RULE RUN    a list of two results.json: with all rows, and without that one

@@ -1,4 +1,4 @@
-"""Analyses the run that each row of analyse/application/rules.h names, with and without that row. The results must differ.
+"""Analyses the run that each row of application/analyse/clients/rules.h names, with and without that row. The results must differ.
 
 If the row says "NAME, edited", the function of the row's name below first edits a copy of that run. It also says what the
 row then makes of it.

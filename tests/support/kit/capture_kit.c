@@ -1,8 +1,8 @@
 #include "capture_kit.h"
 
 #include "application/capture/decoder_parts.h"
-#include "application/report/capture_story.h"
 #include "base/mem.h"
+#include "runner/report/sections/section_list.h"
 #include "scratch.h"
 
 struct capture_kit captured;
@@ -294,7 +294,9 @@ const char *kit_story(void)
 {
 	(void)kit_analyse();
 	if (!story.len)
-		sentences_append_lines(
-			story_captured_clients(&captured.run.findings, NULL), &story);
+		sentences_append_lines(section_tell(SECTION_CAPTURE,
+						    &captured.run.findings, nullptr,
+						    nullptr, true),
+				       &story);
 	return strbuf_text(&story);
 }

@@ -8,8 +8,8 @@
 #ifndef ANALYSE_CAPTURE_CAPTURED_RUN_H
 #define ANALYSE_CAPTURE_CAPTURED_RUN_H
 
+#include "application/analyse/steps.h"
 #include "runner/analyse/common/observations.h"
-#include "runner/analyse/subjects/captured_clients.h"
 #include "runner/record/captured_files.h"
 
 struct seen_connection {

@@ -1,4 +1,3 @@
-#include "runner/analyse/subjects/application.h"
 
 #include "application/analyse/clients/problem_signs.h"
 #include "base/mem.h"
@@ -8,32 +7,6 @@
 #include "model/run/watched.h"
 #include "runner/analyse/findings/phase_name.h"
 #include "runner/analyse/subjects/acceptance.h"
-#include "runner/analyse/subjects/connectors.h"
-
-static const struct {
-	const char *name;
-	enum anomaly anomaly;
-} problem_rows[] = {
-#define PROBLEM_ROW(id, name, anomaly) {name, ANOMALY_##anomaly},
-	PROBLEM_KINDS(PROBLEM_ROW)
-#undef PROBLEM_ROW
-};
-
-const char *problem_kind_name(enum problem_kind kind)
-{
-	return problem_rows[kind].name;
-}
-
-enum anomaly problem_anomaly(enum problem_kind kind)
-{
-	return problem_rows[kind].anomaly;
-}
-
-bool problem_fails(const struct client_problem *p, enum anomaly anomaly)
-{
-	return !p->is_risk && anomaly != ANOMALY_NONE &&
-	       problem_anomaly(p->kind) == anomaly;
-}
 
 enum comeback captured_client_comeback(const struct findings *f,
 				       const struct captured_client *c)
@@ -44,43 +17,15 @@ enum comeback captured_client_comeback(const struct findings *f,
 	return COMEBACK_UNTESTED;
 }
 
-bool application_explains(const struct findings *f, const struct expect_plan *x)
-{
-	for (size_t i = 0; f->application && i < f->application->n_clients; i++) {
-		const struct application_client *c = &f->application->clients[i];
-
-		for (size_t k = 0; k < c->n_problems; k++)
-			if (problem_fails(&c->problems[k], expect_counts(x)))
-				return true;
-	}
-	return false;
-}
-
-int64_t findings_idle_ns(const struct findings *f)
-{
-	const struct plan *plan = &f->run->header.plan;
-
-	for (size_t i = 0; i + 1 < plan->n_phases; i++) {
-		const struct phase_finding *p = &f->phases[i];
-
-		if (plan_needs_traffic(plan, (int)i) && p->ended && !p[1].begun &&
-		    p->ended_by == PHASE_END_TIMEOUT)
-			return p->end_ns - p->begin_ns;
-	}
-	return 0;
-}
-
 struct message message_in_phase(const struct findings *f, struct message what,
 				int64_t at_ns)
 {
 	const struct plan *plan = &f->run->header.plan;
+	size_t phase = findings_phase_at(f, at_ns);
 
-	for (size_t i = 0; i < plan->n_phases; i++)
-		if (f->phases[i].begun && at_ns >= f->phases[i].begin_ns &&
-		    at_ns < f->phases[i].end_ns)
-			return MESSAGE(APP_IN_PHASE, what,
-				       message_phase_name(&plan->phases[i]));
-	return what;
+	if (phase == plan->n_phases)
+		return what;
+	return MESSAGE(APP_IN_PHASE, what, message_phase_name(&plan->phases[phase]));
 }
 
 struct application_client *application_entry(struct application *a, struct message name)
@@ -103,14 +48,6 @@ struct client_problem *client_add_problem(struct application_client *c,
 
 	*p = (struct client_problem){.kind = kind, .count = count, .text = text};
 	return p;
-}
-
-bool client_has_problem(const struct application_client *c, enum problem_kind kind)
-{
-	for (size_t i = 0; i < c->n_problems; i++)
-		if (c->problems[i].kind == kind)
-			return true;
-	return false;
 }
 
 bool captured_is_member(const struct captured_client *seen, const char *group)
@@ -150,15 +87,6 @@ bool service_was_made_to_fail(const struct findings *f, int32_t service)
 	for (size_t i = 0; i < f->n_actions; i++)
 		if (f->actions[i].traits & ACTION_FAILS_DATABASE &&
 		    ids_has(&f->actions[i].nodes, service))
-			return true;
-	return false;
-}
-
-bool findings_have_action(const struct findings *f, unsigned trait)
-{
-	for (size_t i = 0; i < f->n_actions; i++)
-		if (f->actions[i].traits & trait && !f->actions[i].failed &&
-		    f->actions[i].done_ns != NEVER)
 			return true;
 	return false;
 }

@@ -2,7 +2,6 @@
 #include "application/analyse/clients/application_times.h"
 #include "runner/analyse/common/records.h"
 #include "runner/analyse/subjects/acceptance.h"
-#include "runner/analyse/subjects/arrivals.h"
 
 enum { BUFFERED_LEAST = 10 };
 

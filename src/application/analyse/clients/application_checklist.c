@@ -499,7 +499,9 @@ static bool bug_was_tried_in(const struct known_bug *bug, const struct client_tr
 	return any;
 }
 
-bool accepted_bug_was_tried(const struct findings *f, const struct accepted_finding *x)
+/* Would the run have shown it in each client of that service? */
+static bool accepted_bug_was_tried(const struct findings *f,
+				   const struct accepted_finding *x)
 {
 	struct client_trial t = {f, f->application, findings_readers(f), NULL};
 	bool was = false;
@@ -509,4 +511,34 @@ bool accepted_bug_was_tried(const struct findings *f, const struct accepted_find
 			was = bug_was_tried_in(&known_bugs[i], &t, x->service);
 	free(t.readers.at);
 	return was;
+}
+
+static enum acceptance_state acceptance_judge(const struct findings *f,
+					      const struct accepted_finding *x)
+{
+	bool is_known = false;
+
+	for (struct subject s = {0}; subject_next_client(f, &s);) {
+		is_known |= client_is_called(s.client, x->service);
+		for (size_t i = 0; i < s.client->n_problems; i++)
+			if (acceptance_fits(&f->run->header.plan, x, s.client,
+					    &s.client->problems[i]))
+				return ACCEPTANCE_FOUND;
+	}
+	if (!is_known)
+		return ACCEPTANCE_NO_CLIENT;
+	return accepted_bug_was_tried(f, x) ? ACCEPTANCE_NOT_FOUND : ACCEPTANCE_NOT_TRIED;
+}
+
+void find_acceptances(const struct findings *f, struct application *a)
+{
+	const struct plan *plan = &f->run->header.plan;
+
+	for (size_t i = 0; i < plan->n_accepted; i++) {
+		const struct accepted_finding *x = &plan->accepted[i];
+
+		if (x->kind && x->service)
+			*GROW(a->acceptances, a->n_acceptances) = (struct acceptance){
+				*x, acceptance_judge(f, x)};
+	}
 }

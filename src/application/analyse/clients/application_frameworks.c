@@ -1,6 +1,6 @@
 /* application_frameworks.c - the framework around a client, by its client id or by what its process printed. */
-#include "runner/analyse/subjects/application.h"
 
+#include "application/analyse/steps.h"
 #include "base/mem.h"
 #include "base/str.h"
 

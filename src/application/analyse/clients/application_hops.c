@@ -1,5 +1,4 @@
 /* application_hops.c - which client has lost or duplicated ids between two stages, and why. */
-#include "runner/analyse/subjects/application.h"
 
 #include "application/analyse/clients/application_times.h"
 #include "application/analyse/clients/poisoned.h"
@@ -8,7 +7,6 @@
 #include "model/run/client_habits.h"
 #include "runner/analyse/programs/stalls.h"
 #include "runner/analyse/subjects/acceptance.h"
-#include "runner/analyse/subjects/arrivals.h"
 #include "runner/analyse/subjects/subject.h"
 
 /* The capture misses the last acknowledgements of a broker that is killed. */

@@ -1,7 +1,6 @@
 /* application_records.c - why the application's clients lost or doubled records. */
-#include "runner/analyse/subjects/application.h"
 
-#include "runner/analyse/subjects/arrivals.h"
+#include "application/analyse/steps.h"
 #include "runner/analyse/subjects/subject.h"
 
 /* Only a verification can show that the risk has done no harm. */

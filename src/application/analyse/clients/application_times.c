@@ -24,16 +24,6 @@ struct span node_absence_at(const struct findings *f, int32_t node, int64_t at_n
 /* How far apart the end of a process and that of its connections may be seen. */
 #define SAME_END_NS (2 * NS_PER_S)
 
-static bool client_lacks_program(const struct application_client *c)
-{
-	return c->seen && !c->seen->service && !c->seen->address && !c->program;
-}
-
-bool client_may_run_in(const struct application_client *c, const char *program)
-{
-	return c->program ? strcmp(c->program, program) == 0 : client_lacks_program(c);
-}
-
 bool client_ended_with(const struct application_client *c, const char *program,
 		       int64_t at_ns)
 {

@@ -1,20 +1,18 @@
 /*
  * application_times.h - when a node was away, and when the process of a client ran. Private to
- * analyse/application/.
+ * application/analyse/.
  *
  * Pure. Results are borrowed from the findings. Threads: any. Fails: never.
  */
 #ifndef APPLICATION_ANALYSE_CLIENTS_APPLICATION_TIMES_H
 #define APPLICATION_ANALYSE_CLIENTS_APPLICATION_TIMES_H
 
+#include "application/analyse/steps.h"
 #include "runner/analyse/programs/programs.h"
-#include "runner/analyse/subjects/application.h"
 
 /* The node's time without an answer that includes the instant; empty: it was up. */
 struct span node_absence_at(const struct findings *f, int32_t node, int64_t at_ns);
 
-/* May it run in the program of this name? Where the system does not tell the programs of this machine apart, each one fits. */
-bool client_may_run_in(const struct application_client *c, const char *program);
 /* The same for a program that ended then: a client whose program is unknown must have lost a connection with it. */
 bool client_ended_with(const struct application_client *c, const char *program,
 		       int64_t at_ns);

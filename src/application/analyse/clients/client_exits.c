@@ -5,7 +5,6 @@
 #include "base/str.h"
 #include "model/kafka/log_format.h"
 #include "model/plan/action.h"
-#include "model/run/bootstrap_failure.h"
 #include "runner/analyse/cluster/exits.h"
 #include "runner/analyse/subjects/acceptance.h"
 #include "runner/analyse/subjects/subject.h"
@@ -32,37 +31,6 @@ bool exit_mentions_kafka(const struct exit_finding *x)
 			!exit_line_is_routine(x->log.items[i]) &&
 			str_mentions(x->log.items[i], "kafka");
 	return does;
-}
-
-/* An address that kchaos does not know may still be a broker's, so the brokers must have seen nothing of the user's. */
-static char *exit_foreign_addresses(const struct findings *f,
-				    const struct exit_finding *x)
-{
-	char *tried = NULL;
-
-	if (!x->program || !findings_lack_traffic(f))
-		return NULL;
-	for (struct subject s = {0}; subject_next_watched(f, &s);)
-		if (s.is_active)
-			return NULL;
-	for (size_t i = 0; !tried && i < x->log.len; i++)
-		tried = bootstrap_failure_addresses(&f->run->header.topology,
-						    x->log.items[i]);
-	return tried;
-}
-
-struct message exit_unconnected(const struct findings *f, const struct exit_finding *x)
-{
-	char *tried = exit_foreign_addresses(f, x), *brokers;
-	struct message m;
-
-	if (!tried)
-		return MESSAGE_NONE;
-	brokers = topology_bootstrap(&f->run->header.topology);
-	m = MESSAGE(APP_NEVER_CONNECTED, x->program, tried, brokers);
-	free(brokers);
-	free(tried);
-	return m;
 }
 
 static bool exit_is_during(const struct findings *f, const struct exit_finding *x,

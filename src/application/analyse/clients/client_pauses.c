@@ -2,7 +2,6 @@
 #include "application/analyse/clients/client_returns.h"
 
 #include "model/run/client_habits.h"
-#include "runner/analyse/subjects/arrivals.h"
 
 /* ---- the work of a client ---- */
 

@@ -1,5 +1,5 @@
 /*
- * client_returns.h - the steps of find_client_returns(). Private to analyse/application/.
+ * client_returns.h - the steps of find_client_returns(). Private to application/analyse/.
  *
  * Pure. Threads: any. Fails: never.
  */
@@ -8,6 +8,7 @@
 
 #include "application/analyse/clients/application_times.h"
 #include "application/analyse/clients/rules.h"
+#include "application/analyse/steps.h"
 #include "runner/analyse/programs/stalls.h"
 
 /* client_pauses.c: judges the pauses that the capture has seen. */

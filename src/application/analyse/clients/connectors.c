@@ -1,4 +1,3 @@
-#include "runner/analyse/subjects/connectors.h"
 
 #include "application/analyse/clients/client_returns.h"
 #include "application/analyse/clients/poisoned.h"

@@ -1,17 +1,6 @@
 #include "application/analyse/clients/poisoned.h"
 
-#include "model/plan/action.h"
 #include "model/run/client_habits.h"
-
-int64_t findings_poison_ns(const struct findings *f)
-{
-	for (size_t i = f->n_actions; i-- > 0;)
-		if (f->actions[i].is_fault)
-			return f->actions[i].traits & ACTION_POISONS
-				       ? f->actions[i].requested_ns
-				       : NEVER;
-	return NEVER;
-}
 
 /* The most uncommitted records of a reader that keeps up. */
 enum { RECORDS_IN_HAND = 10 };

@@ -9,9 +9,6 @@
 
 #include "runner/analyse/programs/stalls.h"
 
-/* When it was written; NEVER: the last fault is another one. */
-int64_t findings_poison_ns(const struct findings *f);
-
 /* Did the group work until the poison record, and leave records uncommitted after it? */
 bool group_stops_at_poison(const struct findings *f, const struct watch_finding *g);
 

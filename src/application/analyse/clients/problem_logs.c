@@ -5,7 +5,6 @@
 #include "model/kafka/log_cause.h"
 #include "model/kafka/log_format.h"
 #include "runner/analyse/subjects/acceptance.h"
-#include "runner/analyse/subjects/arrivals.h"
 #include "runner/analyse/subjects/durations.h"
 
 enum { PROBLEM_LINE_CHARS = 300 };

@@ -1,7 +1,6 @@
 #include "application/analyse/clients/problem_signs.h"
 
 #include "application/analyse/clients/application_times.h"
-#include "runner/analyse/subjects/arrivals.h"
 #include "runner/analyse/subjects/durations.h"
 
 /* The records of a problem to which one fault did the same. */

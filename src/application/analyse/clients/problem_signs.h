@@ -7,7 +7,7 @@
 #ifndef APPLICATION_ANALYSE_CLIENTS_PROBLEM_SIGNS_H
 #define APPLICATION_ANALYSE_CLIENTS_PROBLEM_SIGNS_H
 
-#include "runner/analyse/subjects/application.h"
+#include "application/analyse/steps.h"
 
 /* Did the client's process end, by a fault or by itself, while it may have had these ids in hand? */
 bool client_ended_with_ids(const struct findings *f, const struct application_client *c,

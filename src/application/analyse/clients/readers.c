@@ -4,7 +4,6 @@
 #include "base/truth.h"
 #include "model/run/client_habits.h"
 #include "runner/analyse/programs/stalls.h"
-#include "runner/analyse/subjects/arrivals.h"
 
 bool reader_has_client(const struct application_reader *r,
 		       const struct captured_client *c)

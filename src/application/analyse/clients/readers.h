@@ -7,7 +7,7 @@
 #ifndef APPLICATION_ANALYSE_CLIENTS_READERS_H
 #define APPLICATION_ANALYSE_CLIENTS_READERS_H
 
-#include "runner/analyse/subjects/application.h"
+#include "application/analyse/steps.h"
 
 /* A group, or a client that reads without one. */
 struct application_reader {

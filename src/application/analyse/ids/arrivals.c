@@ -1,4 +1,3 @@
-#include "runner/analyse/subjects/arrivals.h"
 
 #include "application/analyse/clients/poisoned.h"
 #include "application/analyse/ids/id_lookup.h"
@@ -9,14 +8,6 @@
 #include "runner/analyse/common/records.h"
 #include "runner/analyse/programs/stalls.h"
 #include "runner/analyse/records/retention.h"
-
-const struct arrival_finding *findings_arrivals(const struct findings *f, size_t workload)
-{
-	for (size_t i = 0; i < f->n_arrivals; i++)
-		if (f->arrivals[i].workload == workload)
-			return &f->arrivals[i];
-	return NULL;
-}
 
 uint64_t arrival_lost(const struct findings *f, const struct arrival_finding *a,
 		      bool behind_topic)

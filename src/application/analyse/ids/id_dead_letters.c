@@ -4,8 +4,6 @@
 #include "base/truth.h"
 #include "model/run/client_habits.h"
 #include "runner/analyse/programs/stalls.h"
-#include "runner/analyse/subjects/application.h"
-#include "runner/analyse/subjects/captured_clients.h"
 
 #define BESIDE_BIT(i) (UINT64_C(1) << (i))
 

@@ -1,8 +1,6 @@
 /* id_doubts.c - what was not observed of the ids of a workload. The first doubt is the one that the verdict names. */
 #include "application/analyse/ids/id_lookup.h"
 
-#include "runner/analyse/subjects/captured_clients.h"
-
 static void lookup_doubt(struct id_lookup *t, enum code code, struct message why)
 {
 	if (t->out->doubt.en)

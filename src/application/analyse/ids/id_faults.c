@@ -4,7 +4,6 @@
 #include "base/mem.h"
 #include "runner/analyse/common/faults.h"
 #include "runner/analyse/programs/stalls.h"
-#include "runner/analyse/subjects/application.h"
 
 static bool action_ends_application(const struct findings *f,
 				    const struct action_finding *a)

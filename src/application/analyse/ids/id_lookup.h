@@ -5,8 +5,8 @@
 #define APPLICATION_ANALYSE_IDS_ID_LOOKUP_H
 
 #include "application/analyse/clients/rules.h"
+#include "application/analyse/steps.h"
 #include "runner/analyse/common/records.h"
-#include "runner/analyse/subjects/arrivals.h"
 #include "runner/analyse/subjects/durations.h"
 
 /* See ARRIVED_KEY. Key 0: no other id has its key. */

@@ -2,8 +2,6 @@
 #include "application/analyse/ids/id_lookup.h"
 
 #include "application/analyse/clients/poisoned.h"
-#include "runner/analyse/subjects/application.h"
-#include "runner/analyse/subjects/captured_clients.h"
 
 struct missing_id_case {
 	const struct id_lookup *t;

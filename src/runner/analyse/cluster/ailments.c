@@ -2,19 +2,6 @@
 
 #include "base/mem.h"
 
-void find_health(struct findings *f)
-{
-	const struct timeline *t = &f->run->timeline;
-
-	for (size_t i = 0; plan_health(&f->run->header.plan) && i < t->len; i++) {
-		if (t->at[i].kind != EVENT_HEALTH || t->at[i].at_ns > f->end_ns)
-			continue;
-		if (!f->health)
-			f->health = xcalloc(1, sizeof(*f->health));
-		health_apply(f->health, &t->at[i]);
-	}
-}
-
 /* ---- episodes together ---- */
 
 struct episode_filter episodes_of_run(const struct findings *f, unsigned only,
@@ -80,8 +67,9 @@ struct ailment ailment_of(const struct episode_filter *which, enum symptom s)
 	return a;
 }
 
-struct ailment ailment_first(const struct episode_filter *which,
-			     enum symptom_weight weight)
+/* The first one of that weight, in the order of the symptoms. */
+static struct ailment ailment_first(const struct episode_filter *which,
+				    enum symptom_weight weight)
 {
 	struct ailment a = {0};
 

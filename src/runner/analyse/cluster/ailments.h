@@ -10,9 +10,6 @@
 #include "model/run/health.h"
 #include "runner/analyse/findings/findings.h"
 
-/* A step of findings_make(), after the phases. */
-void find_health(struct findings *f);
-
 enum { EPISODES_OLD = 1 << 0, EPISODES_NEW = 1 << 1, EPISODES_OPEN = 1 << 2 };
 
 /* Which episodes are meant. */
@@ -40,9 +37,6 @@ struct ailment {
 	struct text_list subjects, nodes;
 };
 struct ailment ailment_of(const struct episode_filter *which, enum symptom s);
-/* The first one of that weight, in the order of the symptoms. */
-struct ailment ailment_first(const struct episode_filter *which,
-			     enum symptom_weight weight);
 void ailment_release(struct ailment *a);
 
 /* "3 partitions of orders offline" */

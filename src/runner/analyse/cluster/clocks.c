@@ -108,8 +108,6 @@ static struct clock_finding *clock_finding_get(struct findings *f, const struct 
 	*c = (struct clock_finding){.host = ev->name,
 				    .first_ns = ev->offset,
 				    .last_ns = ev->offset,
-				    .moved_from_ns = ev->at_ns,
-				    .moved_to_ns = ev->at_ns,
 				    .unsure_ns = ev->unsure_ns};
 	return c;
 }
@@ -122,11 +120,7 @@ static void clock_finding_update(struct clock_finding *c, const struct clock_int
 	if (!s->before || !s->after)
 		return;
 	moved = distance(s->before->offset, s->after->offset);
-	if (moved <= c->moved_ns)
-		return;
-	c->moved_ns = moved;
-	c->moved_from_ns = s->before->at_ns;
-	c->moved_to_ns = s->after->at_ns;
+	c->moved_ns = ns_max(c->moved_ns, moved);
 }
 
 static void clock_finding_remove(struct findings *f, size_t i)

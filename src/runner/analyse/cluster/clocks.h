@@ -21,8 +21,8 @@ struct clock_finding {
 	size_t measured;  /* number of measurements */
 	/* first and last offset; > 0: ahead of the run's clock */
 	int64_t first_ns, last_ns;
-	/* Largest change between two successive measurements, and their times. */
-	int64_t moved_ns, moved_from_ns, moved_to_ns;
+	/* Largest change between two successive measurements. */
+	int64_t moved_ns;
 	int64_t unsure_ns; /* largest uncertainty of its times */
 };
 

@@ -182,11 +182,9 @@ bool log_line_is_explained(const char *line)
 /* -1: in none. */
 static int log_pattern_phase_at(const struct findings *f, int64_t at_ns)
 {
-	for (size_t i = 0; i < f->run->header.plan.n_phases; i++)
-		if (f->phases[i].begun && at_ns >= f->phases[i].begin_ns &&
-		    at_ns < f->phases[i].end_ns)
-			return (int)i;
-	return -1;
+	size_t phase = findings_phase_at(f, at_ns);
+
+	return phase < f->run->header.plan.n_phases ? (int)phase : -1;
 }
 
 static struct log_pattern_row *log_pattern_find_row(struct findings *f, int phase,

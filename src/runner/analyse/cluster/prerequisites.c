@@ -58,15 +58,6 @@ bool prerequisites_are_empty(const struct prerequisites *n)
 	return !n->topic && n->node == NO_NODE && !n->controller;
 }
 
-static int32_t view_count_partitions(const struct view *v, const char *topic)
-{
-	int32_t n = 0;
-
-	while (view_partition(v, topic, n))
-		n++;
-	return n;
-}
-
 const struct partition_view *prerequisites_partition(const struct prerequisites *n,
 						     const struct view *v)
 {
@@ -76,7 +67,7 @@ const struct partition_view *prerequisites_partition(const struct prerequisites 
 		return NULL;
 	if (!n->by_hash)
 		return view_partition(v, n->topic, n->partition);
-	of = view_count_partitions(v, n->topic);
+	of = view_topic_partitions(v, n->topic);
 	return of ? view_partition(v, n->topic, n->partition % of) : NULL;
 }
 

@@ -1,8 +1,8 @@
 #include "runner/analyse/coverage/coverage.h"
 
 #include "base/mem.h"
+#include "runner/analyse/findings/analysis_step.h"
 #include "runner/analyse/findings/phase_name.h"
-#include "runner/analyse/subjects/application.h"
 
 struct coverage_item *coverage_add(struct coverage *c, enum covered_kind kind,
 				   const char *name, struct message what)
@@ -30,37 +30,6 @@ static void cover_cluster(const struct findings *f, struct coverage *c)
 	for (size_t i = 0; i < f->design.n_unknown; i++)
 		coverage_add(c, COVERED_CLUSTER, NULL, f->design.unknown[i])->state =
 			COVERAGE_NOT_CHECKED;
-}
-
-static void cover_bug(const struct checklist_item *bug, struct coverage *c)
-{
-	struct coverage_item *x = coverage_add(c, COVERED_BUG,
-					       problem_kind_name(bug->kind), bug->name);
-	struct message clients = MESSAGE_NONE;
-
-	x->state = bug->hint.en ? COVERAGE_NOT_TRIED : COVERAGE_CHECKED;
-	x->why = bug->hint;
-	for (size_t i = 0; i < bug->n_untried_clients; i++)
-		message_append(&clients, ", ", bug->untried_clients[i]);
-	if (clients.en)
-		x->what = MESSAGE(UNTRIED_FOR, x->what, clients);
-}
-
-/* What follows the last stage is said by the items of its readers. */
-static void cover_application(const struct application *a, struct coverage *c)
-{
-	for (size_t i = 0; i < a->n_checklist; i++)
-		cover_bug(&a->checklist[i], c);
-	for (size_t i = 0; i < a->n_unseen; i++) {
-		enum msg_id id = a->unseen[i].id;
-
-		if (id == MSG_APP_UNSEEN_SLOW || id == MSG_APP_UNSEEN_LONGER)
-			coverage_add(c, COVERED_FAULT, NULL, a->unseen[i])->state =
-				COVERAGE_NOT_TRIED;
-		else if (id != MSG_APP_UNSEEN_AFTER && id != MSG_APP_UNSEEN_PHASE)
-			coverage_add(c, COVERED_APPLICATION, NULL, a->unseen[i])->state =
-				COVERAGE_NOT_SEEN;
-	}
 }
 
 /* NULL: the phase was not left out. */
@@ -125,25 +94,37 @@ static void cover_left_out_services(const struct findings *f, struct coverage *c
 	}
 }
 
+static void cover_consumers(const struct plan *p, struct coverage *c)
+{
+	for (size_t i = 0; i < p->n_workloads; i++)
+		if (p->workloads[i].kind == WORKLOAD_CONSUME)
+			(void)coverage_add(
+				c, COVERED_GROUP, p->workloads[i].name,
+				MESSAGE(COVERED_RECEIVED, p->workloads[i].name));
+}
+
 void find_coverage(struct findings *f)
 {
 	struct coverage *c = f->coverage = xcalloc(1, sizeof(*c));
 
 	if (!f->cluster_too_small && !findings_idle_ns(f)) {
-		cover_readers(f, c);
-		cover_stores(f, c);
+		STEP_CALL(STEP_READERS, cover, f, c);
+		cover_consumers(&f->run->header.plan, c);
+		STEP_CALL(STEP_IDS, cover, f, c);
 		cover_producers(f, c);
 	}
 	cover_topics(f, c);
-	if (f->health)
-		cover_health(f, c);
-	else
+	if (f->health) {
+		STEP_CALL(STEP_HEALTH, cover, f, c);
+		STEP_CALL(STEP_USER_DATA, cover, f, c);
+	} else {
 		cover_cluster(f, c);
+	}
 	cover_left_out_services(f, c);
 	if (f->application && findings_idle_ns(f))
 		return;
 	if (f->application)
-		cover_application(f->application, c);
+		STEP_CALL(STEP_APPLICATION, cover, f, c);
 	cover_left_out_phases(f, c);
 }
 

@@ -68,17 +68,13 @@ struct message coverage_boundary(const struct findings *f);
 /* Those of the records that kchaos did not write which are in no checked topic. */
 uint64_t unchecked_foreign_records(const struct findings *f);
 
-/* ---- shared by coverage*.c ---- */
+/* ---- for the steps that add items ---- */
 
 struct coverage_item *coverage_add(struct coverage *c, enum covered_kind kind,
 				   const char *name, struct message what);
 void coverage_leave_out(struct coverage_item *x, struct message why, struct message how);
 
-void cover_readers(const struct findings *f, struct coverage *c);
-void cover_stores(const struct findings *f, struct coverage *c);
 void cover_producers(const struct findings *f, struct coverage *c);
-void cover_health(const struct findings *f, struct coverage *c);
-void cover_user_data(const struct findings *f, struct coverage *c);
 void cover_topics(const struct findings *f, struct coverage *c);
 
 #endif

@@ -4,6 +4,10 @@
 #include "base/mem.h"
 #include "model/plan/action.h"
 #include "model/run/client_habits.h"
+#include "model/run/watched.h"
+#include "runner/analyse/findings/analysis_step.h"
+
+struct analysis_step analysis_steps[STEP_COUNT];
 
 /* Any broker, or the application: "orders" of "http://orders:8080/new". */
 static struct message findings_single_target(const struct workload_plan *w)
@@ -48,14 +52,6 @@ char *action_outcome_text(const struct action_finding *a)
 			 a->code ? " [" : "", a->code ? a->code : "", a->code ? "]" : "");
 }
 
-bool node_state_seen(const struct findings *f, enum node_condition s)
-{
-	for (size_t i = 0; i < f->n_node_spans; i++)
-		if (f->node_spans[i].state == s)
-			return true;
-	return false;
-}
-
 const struct transactions_finding *findings_transactions(const struct findings *f,
 							 size_t workload)
 {
@@ -95,4 +91,37 @@ bool findings_replay_at(const struct findings *f, int64_t at_ns)
 		    at_ns >= f->actions[i].requested_ns && at_ns <= f->actions[i].done_ns)
 			return true;
 	return false;
+}
+
+int64_t findings_idle_ns(const struct findings *f)
+{
+	const struct plan *plan = &f->run->header.plan;
+
+	for (size_t i = 0; i + 1 < plan->n_phases; i++) {
+		const struct phase_finding *p = &f->phases[i];
+
+		if (plan_needs_traffic(plan, (int)i) && p->ended && !p[1].begun &&
+		    p->ended_by == PHASE_END_TIMEOUT)
+			return p->end_ns - p->begin_ns;
+	}
+	return 0;
+}
+
+bool findings_have_action(const struct findings *f, unsigned trait)
+{
+	for (size_t i = 0; i < f->n_actions; i++)
+		if (f->actions[i].traits & trait && !f->actions[i].failed &&
+		    f->actions[i].done_ns != NEVER)
+			return true;
+	return false;
+}
+
+int64_t findings_poison_ns(const struct findings *f)
+{
+	for (size_t i = f->n_actions; i-- > 0;)
+		if (f->actions[i].is_fault)
+			return f->actions[i].traits & ACTION_POISONS
+				       ? f->actions[i].requested_ns
+				       : NEVER;
+	return NEVER;
 }

@@ -84,6 +84,8 @@ struct findings {
 	struct health *health;
 	/* the topics and groups of others (analyse/subjects/data_entries.h); NULL: the run has not followed them */
 	struct user_data *user_data;
+	/* predict/check/forecast_check.h; NULL: the run was not compared with a forecast */
+	struct forecast_check *forecast;
 	/* what was checked, and what was not (analyse/coverage/coverage.h) */
 	struct coverage *coverage;
 	/* no load ran and no fault was injected (model/plan/survival.h) */
@@ -135,8 +137,24 @@ static inline bool findings_have_fault(const struct findings *f)
 	return f->first_fault_ns != NO_FAULT;
 }
 
-/* Did any node have this state? */
-bool node_state_seen(const struct findings *f, enum node_condition s);
+/* The phase that an instant falls into, or n_phases. */
+static inline size_t findings_phase_at(const struct findings *f, int64_t at_ns)
+{
+	size_t n = f->run->header.plan.n_phases;
+
+	for (size_t i = 0; i < n; i++)
+		if (f->phases[i].begun && at_ns >= f->phases[i].begin_ns &&
+		    at_ns < f->phases[i].end_ns)
+			return i;
+	return n;
+}
+
+/* Did an action with this trait take effect? */
+bool findings_have_action(const struct findings *f, unsigned trait);
+/* How long the run waited for traffic in vain, if it ended there without a fault; else 0. */
+int64_t findings_idle_ns(const struct findings *f);
+/* When the poison record was written; NEVER: the last fault is another one. */
+int64_t findings_poison_ns(const struct findings *f);
 
 /* The time of a RUN event; NEVER: there is none. */
 int64_t run_mark_ns(const struct findings *f, const char *text);

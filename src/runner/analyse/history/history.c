@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "model/kafka/kafka_error.h"
+#include "runner/analyse/findings/analysis_step.h"
 #include "runner/analyse/subjects/captured_clients.h"
 
 #include <inttypes.h>
@@ -106,13 +107,13 @@ struct history history_make(const struct findings *f, struct record_ref ref)
 	if (ref.kind == REF_RECORD || ref.kind == REF_TRANSACTION)
 		d.plan = &f->run->header.plan.workloads[ref.workload];
 	if (!d.plan)
-		history_of_captured(&d);
+		STEP_CALL(STEP_CAPTURE, trace, &d);
 	else if (ref.kind == REF_TRANSACTION)
 		history_of_transaction(&d);
 	else if (d.plan->kind == WORKLOAD_PRODUCE)
 		history_of_record(&d);
 	else
-		history_of_request(&d);
+		STEP_CALL(STEP_IDS, trace, &d);
 	if (d.out.under_way.from_ns != NEVER)
 		history_add_context(&d);
 	if (d.left_out)

@@ -1,5 +1,5 @@
 /*
- * history_steps.h - a history while it is made; private to this folder.
+ * history_steps.h - a history while it is made, for this folder and for the steps that trace.
  */
 #ifndef ANALYSE_HISTORY_HISTORY_STEPS_H
 #define ANALYSE_HISTORY_HISTORY_STEPS_H
@@ -41,8 +41,6 @@ bool history_find_row(const struct history_draft *d, enum ledger_kind kind,
 /* Each adds nothing if the run has no such thing. */
 void history_of_record(struct history_draft *d);
 void history_of_transaction(struct history_draft *d);
-void history_of_request(struct history_draft *d);
-void history_of_captured(struct history_draft *d);
 /* Log lines, commits, leaders, faults and exits. */
 void history_add_context(struct history_draft *d);
 

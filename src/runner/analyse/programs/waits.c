@@ -1,6 +1,5 @@
 #include "runner/analyse/programs/waits.h"
 
-#include "application/analyse/clients/poisoned.h"
 #include "base/mem.h"
 #include "model/plan/program.h"
 #include "runner/analyse/programs/group_waits.h"

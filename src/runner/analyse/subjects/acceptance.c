@@ -1,7 +1,5 @@
 #include "runner/analyse/subjects/acceptance.h"
-
-#include "application/analyse/clients/application_times.h"
-#include "base/mem.h"
+#include "model/plan/program.h"
 
 const char *client_owner(const struct application_client *c)
 {
@@ -16,9 +14,8 @@ bool client_is_called(const struct application_client *c, const char *name)
 }
 
 /* A garbled run.json may lack either text. */
-static bool acceptance_fits(const struct plan *plan, const struct accepted_finding *x,
-			    const struct application_client *c,
-			    const struct client_problem *p)
+bool acceptance_fits(const struct plan *plan, const struct accepted_finding *x,
+		     const struct application_client *c, const struct client_problem *p)
 {
 	return x->kind && x->service &&
 	       strcmp(x->kind, problem_kind_name(p->kind)) == 0 &&
@@ -109,34 +106,4 @@ struct doubt findings_acceptance_doubt(const struct findings *f, enum anomaly an
 struct message acceptance_name(const struct accepted_finding *x)
 {
 	return MESSAGE_FILL("`{0}` ({1})", x->kind, x->service);
-}
-
-static enum acceptance_state acceptance_judge(const struct findings *f,
-					      const struct accepted_finding *x)
-{
-	bool is_known = false;
-
-	for (struct subject s = {0}; subject_next_client(f, &s);) {
-		is_known |= client_is_called(s.client, x->service);
-		for (size_t i = 0; i < s.client->n_problems; i++)
-			if (acceptance_fits(&f->run->header.plan, x, s.client,
-					    &s.client->problems[i]))
-				return ACCEPTANCE_FOUND;
-	}
-	if (!is_known)
-		return ACCEPTANCE_NO_CLIENT;
-	return accepted_bug_was_tried(f, x) ? ACCEPTANCE_NOT_FOUND : ACCEPTANCE_NOT_TRIED;
-}
-
-void find_acceptances(const struct findings *f, struct application *a)
-{
-	const struct plan *plan = &f->run->header.plan;
-
-	for (size_t i = 0; i < plan->n_accepted; i++) {
-		const struct accepted_finding *x = &plan->accepted[i];
-
-		if (x->kind && x->service)
-			*GROW(a->acceptances, a->n_acceptances) = (struct acceptance){
-				*x, acceptance_judge(f, x)};
-	}
 }

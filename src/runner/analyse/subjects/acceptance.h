@@ -13,6 +13,8 @@
 const char *client_owner(const struct application_client *c);
 bool client_is_called(const struct application_client *c, const char *name);
 
+bool acceptance_fits(const struct plan *plan, const struct accepted_finding *x,
+		     const struct application_client *c, const struct client_problem *p);
 /* NULL: it is not accepted. */
 const struct accepted_finding *problem_acceptance(const struct findings *f,
 						  const struct application_client *c,
@@ -29,8 +31,5 @@ struct doubt findings_acceptance_doubt(const struct findings *f, enum anomaly an
 
 /* "`acks-1` (api)" */
 struct message acceptance_name(const struct accepted_finding *x);
-
-/* The last step of find_application(). */
-void find_acceptances(const struct findings *f, struct application *a);
 
 #endif

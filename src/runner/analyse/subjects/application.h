@@ -4,12 +4,14 @@
  *
  * It joins the capture, the ids of requests, the offsets of groups and the exits. A problem is
  * named only if they show it; all else is listed as not seen.
+ * The steps of application/analyse/ fill these structs; this file has the questions that the runner asks of them.
  * Pure. Owner: the findings. Threads: const. Fails: never.
  */
 #ifndef ANALYSE_SUBJECTS_APPLICATION_H
 #define ANALYSE_SUBJECTS_APPLICATION_H
 
 #include "base/truth.h"
+#include "model/run/connector.h"
 #include "runner/analyse/subjects/captured_clients.h"
 #include "runner/analyse/subjects/comeback.h"
 
@@ -44,6 +46,19 @@ enum problem_kind {
 };
 const char *problem_kind_name(enum problem_kind kind);
 enum anomaly problem_anomaly(enum problem_kind kind);
+
+struct connector_span {
+	struct span when;
+	struct connector_status status;
+};
+
+struct connector_finding {
+	/* borrowed from its first span */
+	const char *name;
+	/* By time, without gaps; the last one has no end. */
+	struct connector_span *spans;
+	size_t n_spans;
+};
 
 struct client_problem {
 	enum problem_kind kind;
@@ -176,82 +191,13 @@ static inline uint64_t application_untraced(const struct application *a,
 	return kind == DAMAGE_LOST ? a->untraced_lost : a->untraced_duplicated;
 }
 
-/* A step of findings_make(). Sets f->application if the run had a capture. `records`: of each workload. */
-struct records;
-void find_application(struct findings *f, const struct records *records);
-void application_release(struct findings *f);
-
-/* COMEBACK_UNTESTED if it is no client of the application. */
-enum comeback captured_client_comeback(const struct findings *f,
-				       const struct captured_client *c);
-
 /* Has a client a problem that makes an expectation of this kind fail? */
 bool application_explains(const struct findings *f, const struct expect_plan *x);
 
-/* How long the run waited for traffic in vain, if it ended there without a fault; else 0. */
-int64_t findings_idle_ns(const struct findings *f);
-
-/* "+31.20 s in 'a leader dies'": `what`, and the phase of that instant if it has one. */
-struct message message_in_phase(const struct findings *f, struct message what,
-				int64_t at_ns);
-
-/* ---- shared by application*.c ---- */
-
-/* The entry of this name without a captured client. Valid until the next call. */
-struct application_client *application_entry(struct application *a, struct message name);
-struct client_problem *client_add_problem(struct application_client *c,
-					  enum problem_kind kind, uint64_t count,
-					  struct message text);
-/* A repetition is left out. */
-void application_add_unseen(struct application *a, struct message what);
-
 bool client_has_problem(const struct application_client *c, enum problem_kind kind);
-bool captured_is_member(const struct captured_client *seen, const char *group);
-bool client_is_member(const struct application_client *c, const char *group);
-/* Has `s` the origin of `old`, and some of its topics? */
-bool client_does_work_of(const struct captured_client *s,
-			 const struct captured_client *old);
-/* A writer that began during the faults of Kafka, before the application had a reason for dead letters. */
-bool client_began_late(const struct findings *f, const struct captured_client *seen);
-/* Are all its members in services under `ignore`? */
-bool group_is_ignored(const struct findings *f, const char *group);
-/* Has `fail-database` hit it? */
-bool service_was_made_to_fail(const struct findings *f, int32_t service);
-/* Did an action with this trait take effect? */
-bool findings_have_action(const struct findings *f, unsigned trait);
-
-void find_buffered_requests(const struct findings *f, const struct records *records,
-			    struct application *a);
-void find_poisoned_readers(const struct findings *f, struct application *a);
-/* The client of its process that has written a poison record to another topic, or NULL. */
-const struct captured_client *poison_writer_beside(const struct findings *f,
-						   const struct captured_client *seen);
-/* Is that the work of this group, which has lag? It is put down to another group of the process that has none. */
-enum truth group_sets_poison_aside(const struct findings *f,
-				   const struct captured_client *member,
-				   const struct watch_finding *g);
-void find_replay_problems(const struct findings *f, struct application *a);
-/* The last note with this fact about its service or program; NULL: there is none. */
-const struct fact *client_note(const struct findings *f,
-			       const struct application_client *c, enum fact_id id);
-void find_problem_logs(const struct findings *f, struct application *a);
-void find_checklist(const struct findings *f, struct application *a);
-/* Would the run have shown it in each client of that service? */
-bool accepted_bug_was_tried(const struct findings *f, const struct accepted_finding *x);
-void find_client_returns(const struct findings *f, struct application *a);
-/* The deployment of which the action is a step, or NULL. */
-const struct action_finding *deployment_around(const struct findings *f,
-					       const struct action_finding *step);
-/* After find_client_returns(). */
-void find_deployment_warnings(const struct findings *f, struct application *a);
-void find_frameworks(const struct findings *f, struct application *a);
-/* After find_client_returns(). */
-void find_failovers(const struct findings *f, struct application *a);
-bool findings_try_failover(const struct findings *f);
-/* Adds the problem that its idempotence, or the lack of it, makes of `n` duplicates. */
-struct client_problem *client_add_duplicates(struct application_client *c, uint64_t n);
-/* What the ids of requests show; a step of find_record_problems(). */
-void find_hop_problems(const struct findings *f, struct application *a);
-void find_record_problems(const struct findings *f, struct application *a);
+/* It runs on this machine, in a program that is not known. */
+bool client_lacks_program(const struct application_client *c);
+/* May it run in the program of this name? Where the system does not tell the programs of this machine apart, each one fits. */
+bool client_may_run_in(const struct application_client *c, const char *program);
 
 #endif

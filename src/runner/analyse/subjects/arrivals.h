@@ -106,23 +106,4 @@ struct arrival_finding {
 const struct arrival_finding *findings_arrivals(const struct findings *f,
 						size_t workload);
 
-/* The ids that are lost behind a topic, or else before the first reader. */
-uint64_t arrival_lost(const struct findings *f, const struct arrival_finding *a,
-		      bool behind_topic);
-
-/* Why the order of its requests was not judged; MSG_COUNT: it was. */
-enum msg_id arrival_order_obstacle(const struct findings *f,
-				   const struct arrival_finding *a);
-
-/* Can it make a reader's work fail, although the reader goes on? */
-bool action_fails_processing(const struct action_finding *a);
-
-/* "topic orders", or the name that the scenario gives the stage. */
-struct message arrival_stage_name(const struct workload_plan *w, size_t stage);
-
-/* A step of findings_make(), after the actions were found. */
-struct records;
-void find_arrivals(struct findings *f, const struct records *records);
-void arrivals_release(struct findings *f);
-
 #endif

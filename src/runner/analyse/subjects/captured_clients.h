@@ -28,8 +28,6 @@ enum client_family {
 	FAMILY_KAFKA_GO,
 	CLIENT_FAMILIES
 };
-/* "librdkafka"; "unknown" */
-const char *client_family_name(enum client_family family);
 
 /* Bits: the values of acks that a client has used. */
 enum { USED_ACKS_0 = 1, USED_ACKS_1 = 2, USED_ACKS_ALL = 4 };
@@ -228,10 +226,6 @@ struct capture_findings {
 	size_t n_traced;
 };
 
-/* Do they run in the same service, or on the same machine and not in two known programs? */
-bool clients_share_origin(const struct captured_client *a,
-			  const struct captured_client *b);
-
 /* No setting prevents what an idempotent client duplicates, and at-least-once delivery allows it. */
 static inline bool client_may_send_again(const struct findings *f,
 					 const struct captured_client *c)
@@ -254,13 +248,7 @@ static inline bool client_damage_is(const struct captured_client *c,
 		c->acks == USED_ACKS_0);
 }
 
-/* The error of `refuse-writes`, and whether the client has met it. */
+/* The error of `refuse-writes`. */
 enum { REFUSED_AS_TOO_LARGE = 10 };
-bool client_was_refused(const struct captured_client *c);
-
-/* Sets f->capture if the run had a capture. After find_actions(). -1: its files are invalid. */
-int find_captured_clients(struct findings *f,
-			  const struct record_query *asked /* or NULL */, struct err *e);
-void captured_clients_release(struct findings *f);
 
 #endif

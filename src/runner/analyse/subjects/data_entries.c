@@ -3,40 +3,6 @@
 #include "base/mem.h"
 #include "model/run/health.h"
 #include "model/run/watched.h"
-#include "runner/analyse/subjects/captured_clients.h"
-
-/* Without `healthy`, no time before the first phase has shown what is usual, and the timeline has the elections. */
-static bool entry_is_left_out(const struct findings *f, const struct data_entry *x)
-{
-	const struct plan *plan = &f->run->header.plan;
-
-	if (x->kind == ENTRY_TRUNCATED)
-		return f->n_arrivals || (f->capture && x->topic &&
-					 text_list_has(&f->capture->topics, x->topic));
-	if (plan_health(plan))
-		return false;
-	if (x->kind == ENTRY_DELETED_UNREAD)
-		return x->group && plan_watches_group(plan, x->group);
-	return x->kind == ENTRY_UNCLEAN_UNSEEN ||
-	       entry_kind_weight(x->kind) == ENTRY_WARNING;
-}
-
-void find_user_data(struct findings *f)
-{
-	const struct timeline *t = &f->run->timeline;
-	struct user_data all = {0};
-
-	for (size_t i = 0; i < t->len; i++)
-		if (t->at[i].kind == EVENT_USER_DATA)
-			user_data_apply(&all, &t->at[i]);
-	/* It comes last, so without it the list is incomplete. */
-	if (user_data_find(&all, ENTRY_TOPICS))
-		f->user_data = xcalloc(1, sizeof(*f->user_data));
-	for (size_t i = 0; f->user_data && i < all.len; i++)
-		if (!entry_is_left_out(f, &all.entries[i]))
-			user_data_add(f->user_data, &all.entries[i]);
-	user_data_release(&all);
-}
 
 struct entry_sum entry_sum_of(const struct findings *f, enum entry_kind kind)
 {
@@ -89,8 +55,9 @@ static bool expect_counts_users(const struct expect_plan *x, enum anomaly anomal
 	       !params_get(&x->params, "workload");
 }
 
-bool entry_is_judged_by(const struct findings *f, enum entry_kind kind,
-			const struct expect_plan *x)
+/* Does this expectation judge that kind? `healthy` takes the damage that no other one counts. */
+static bool entry_is_judged_by(const struct findings *f, enum entry_kind kind,
+			       const struct expect_plan *x)
 {
 	const struct plan *plan = &f->run->header.plan;
 	bool is_counted = false;

@@ -10,9 +10,6 @@
 #include "model/run/user_data.h"
 #include "runner/analyse/findings/findings.h"
 
-/* A step of findings_make(), after the capture and the ids. It leaves out what these and the watched groups tell. */
-void find_user_data(struct findings *f);
-
 /* The entries of one kind. */
 struct entry_sum {
 	/* with the highest count; NULL: there is none */
@@ -28,9 +25,6 @@ void entries_add_names(const struct findings *f, enum entry_kind kind, bool of_g
 /* Without `healthy`, an application may delete its topics and groups itself, so only a truncation is damage. */
 enum entry_weight entry_weight_in(const struct findings *f, enum entry_kind kind);
 
-/* Does this expectation judge that kind? `healthy` takes the damage that no other one counts. */
-bool entry_is_judged_by(const struct findings *f, enum entry_kind kind,
-			const struct expect_plan *x);
 /* The worst kind that it judges. */
 struct entry_sum entries_judged_by(const struct findings *f, const struct expect_plan *x);
 /* The records that count as this anomaly; and their sentences, or none. */

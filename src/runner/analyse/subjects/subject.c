@@ -1,5 +1,13 @@
 #include "runner/analyse/subjects/subject.h"
 
+const struct arrival_finding *findings_arrivals(const struct findings *f, size_t workload)
+{
+	for (size_t i = 0; i < f->n_arrivals; i++)
+		if (f->arrivals[i].workload == workload)
+			return &f->arrivals[i];
+	return NULL;
+}
+
 bool workload_is_scheduled(const struct workload_finding *w)
 {
 	return w->measurable && !w->perf;
@@ -133,20 +141,11 @@ bool subject_next_watched(const struct findings *f, struct subject *s)
 	return subject_next_between(f, subject_first_watched(f), SIZE_MAX, s);
 }
 
-static bool plan_writes_topic(const struct plan *plan, const char *name)
-{
-	for (size_t i = 0; i < plan->n_workloads; i++)
-		if (plan->workloads[i].kind == WORKLOAD_PRODUCE &&
-		    strcmp(plan->workloads[i].topic, name) == 0)
-			return true;
-	return false;
-}
-
 bool subject_next_written(const struct findings *f, struct subject *s)
 {
 	while (subject_next_watched(f, s))
 		if (s->watch && topic_growth(s->watch) &&
-		    !plan_writes_topic(&f->run->header.plan, s->watch->name))
+		    !plan_writes_to(&f->run->header.plan, s->watch->name))
 			return true;
 	return false;
 }

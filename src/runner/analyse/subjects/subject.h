@@ -130,8 +130,8 @@ struct subject_outage findings_longest_outage(const struct findings *f,
 
 /* Were all topics of the user watched, and none was written? */
 bool findings_lack_traffic(const struct findings *f);
-/* Says that the program has ended without ever reaching the cluster, and where it tried; none: that is not known. */
-struct message exit_unconnected(const struct findings *f, const struct exit_finding *x);
+/* Where a program has tried to connect, if it has ended without ever reaching the cluster; else NULL. Caller frees. */
+char *exit_foreign_addresses(const struct findings *f, const struct exit_finding *x);
 
 /* The problem that kept a client away; NULL: none. */
 const struct client_problem *subject_absence(const struct subject *s);

@@ -1,6 +1,7 @@
 /* subject_outages.c - the outages of a subject, whichever source saw them, and whether all clients came back. */
 #include "runner/analyse/subjects/subject.h"
 
+#include "model/run/bootstrap_failure.h"
 #include "runner/analyse/workloads/availability.h"
 
 const struct outage *subject_outage_at(const struct findings *f, const struct subject *s,
@@ -192,4 +193,20 @@ bool findings_lack_traffic(const struct findings *f)
 	for (struct subject s = {0}; subject_next_watched(f, &s);)
 		is_written |= s.watch->records > 0;
 	return plan->watch.all_topics && !is_written && f->end_ns > f->begin_ns;
+}
+
+/* An address that kchaos does not know may still be a broker's, so the brokers must have seen nothing of the user's. */
+char *exit_foreign_addresses(const struct findings *f, const struct exit_finding *x)
+{
+	char *tried = NULL;
+
+	if (!x->program || !findings_lack_traffic(f))
+		return NULL;
+	for (struct subject s = {0}; subject_next_watched(f, &s);)
+		if (s.is_active)
+			return NULL;
+	for (size_t i = 0; !tried && i < x->log.len; i++)
+		tried = bootstrap_failure_addresses(&f->run->header.topology,
+						    x->log.items[i]);
+	return tried;
 }

@@ -254,7 +254,8 @@ bool availability_is_out(enum availability state)
 	return state == AVAILABILITY_PARTLY || state == AVAILABILITY_NONE;
 }
 
-bool availability_is_idle(enum availability state)
+/* Was there nothing to send, or nothing to read? Then nothing is known about the cluster. */
+static bool availability_is_idle(enum availability state)
 {
 	return state == AVAILABILITY_IDLE || state == AVAILABILITY_NOTHING_TO_READ;
 }

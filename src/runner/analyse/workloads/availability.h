@@ -47,8 +47,6 @@ bool availability_is_reduced(enum availability state);
 
 /* Was the workload unavailable, in some or all of its partitions? */
 bool availability_is_out(enum availability state);
-/* Was there nothing to send, or nothing to read? Then nothing is known about the cluster. */
-bool availability_is_idle(enum availability state);
 
 /* "served", "nothing to read", "partly unavailable" */
 enum msg_id availability_name(enum availability state);

@@ -22,17 +22,6 @@ struct counter {
 	size_t n_phases;
 };
 
-size_t findings_phase_at(const struct findings *f, int64_t at_ns)
-{
-	size_t n = f->run->header.plan.n_phases;
-
-	for (size_t i = 0; i < n; i++)
-		if (f->phases[i].begun && at_ns >= f->phases[i].begin_ns &&
-		    at_ns < f->phases[i].end_ns)
-			return i;
-	return n;
-}
-
 static struct share *scheduled_load_share_at(struct counter *c, size_t phase,
 					     size_t partition)
 {

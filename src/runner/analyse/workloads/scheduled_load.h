@@ -19,7 +19,4 @@ struct scheduled_load_input {
 void scheduled_load_count(struct workload_finding *w,
 			  const struct scheduled_load_input *in);
 
-/* The phase an instant falls into, or n_phases. */
-size_t findings_phase_at(const struct findings *f, int64_t at_ns);
-
 #endif

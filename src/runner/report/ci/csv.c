@@ -106,17 +106,6 @@ void report_csv_reference(struct strbuf *out)
 			    csv_columns[i].help);
 }
 
-static const char *csv_phase_name_at(const struct findings *f, int64_t at_ns)
-{
-	const struct plan *plan = &f->run->header.plan;
-
-	for (size_t i = 0; i < plan->n_phases; i++)
-		if (f->phases[i].begun && at_ns >= f->phases[i].begin_ns &&
-		    at_ns < f->phases[i].end_ns)
-			return plan->phases[i].name;
-	return "";
-}
-
 static struct csv_row csv_row_of(const struct loaded_run *run, size_t workload,
 				 size_t bucket)
 {
@@ -125,11 +114,12 @@ static struct csv_row csv_row_of(const struct loaded_run *run, size_t workload,
 	const struct workload_finding *w = &f->workloads[workload];
 	int64_t at = f->begin_ns + (int64_t)bucket * f->bucket_ns;
 	int64_t left = f->end_ns - at; /* the last bucket may end after the measurement */
+	size_t phase = findings_phase_at(f, at);
 
 	return (struct csv_row){
 		.run = loaded_run_name(run),
 		.scenario = plan->name,
-		.phase = csv_phase_name_at(f, at),
+		.phase = phase < plan->n_phases ? plan->phases[phase].name : "",
 		.workload = plan->workloads[workload].name,
 		.operation = operation_name(w->operation),
 		.topic = plan->workloads[workload].topic,

@@ -3,7 +3,6 @@
 #include "base/mem.h"
 #include "base/str.h"
 
-#include "runner/report/ci/summary.h"
 #include "runner/report/render/escape.h"
 #include "runner/report/sections/sentences.h"
 
@@ -59,13 +58,6 @@ void github_fit_summary(const char *summary, size_t most, struct strbuf *out)
 	for (size_t i = 0; i < cut.folds; i++)
 		strbuf_addstr(out, fold_end);
 	strbuf_addstr(out, cut_words);
-}
-
-void github_summary(const struct loaded_run *t, struct strbuf *out)
-{
-	struct run_tables tables = {t->tables, t->n_tables};
-
-	report_markdown(&t->f, &t->v, &tables, out);
 }
 
 /* ---- annotations ---- */

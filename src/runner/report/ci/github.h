@@ -11,8 +11,6 @@
 /* A job that writes too much gets an error instead of its summary; others write as well. */
 enum { GITHUB_SUMMARY_MOST = 60 * 1024 };
 
-/* The run as a section of Markdown. */
-void github_summary(const struct loaded_run *t, struct strbuf *out);
 /* At most `most` bytes of it, in whole lines; a note says if it was cut. */
 void github_fit_summary(const char *summary, size_t most, struct strbuf *out);
 

@@ -4,10 +4,8 @@
  * Readers differ in which elements they show, so the text of a failure is complete. Some readers count only the
  * first case of those with equal classname and name, so these are unique in the file.
  */
-#include "application/report/application_story.h"
 #include "base/clock.h"
 #include "base/mem.h"
-#include "external/report/user_data_story.h"
 #include "runner/report/ci/ci.h"
 #include "runner/report/render/escape.h"
 #include "runner/report/sections/coverage_story.h"
@@ -248,8 +246,9 @@ static void junit_append_cluster(struct junit *j, const struct findings *f,
 
 	sentences_append_lines(story_findings(f, v), &text);
 	sentences_append_lines(story_figures(v), &text);
-	sentences_append_lines(story_application(f), &text);
-	sentences_append_lines(story_user_data(f, v, false), &text);
+	sentences_append_lines(section_tell(SECTION_APPLICATION, f, v, nullptr, false),
+			       &text);
+	sentences_append_lines(section_tell(SECTION_YOURS, f, v, nullptr, false), &text);
 	sentences_append_lines(story_whole_cluster(f), &text);
 	sentences_append_lines(story_coverage(f, v, false), &text);
 	strbuf_addch(j->out, '\n');

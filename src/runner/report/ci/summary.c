@@ -92,8 +92,9 @@ static void summary_add_workloads(const struct report *r)
 	tree_close(r->tree);
 }
 
-static void summary_add_details(const struct report *r, const struct run_tables *tables)
+static void summary_add_details(const struct report *r)
 {
+	const struct run *run = r->f->run;
 	const unsigned placed = SECTION_BIT(SECTION_AVAILABILITY) |
 				SECTION_BIT(SECTION_THROUGHPUT) |
 				SECTION_BIT(SECTION_EXPECTATIONS) |
@@ -106,16 +107,18 @@ static void summary_add_details(const struct report *r, const struct run_tables 
 		summary_add_phase(r, i);
 	summary_add_workloads(r);
 	sections_add_titled(r, 3, placed);
-	if (tables->len) {
+	if (run->n_snapshots) {
 		tree_add_heading(r->tree, 3, "Nodes", NULL);
-		summary_add_nodes(r->tree, &tables->at[0], "when the first phase began");
+		summary_add_nodes(r->tree, &run->snapshots[0],
+				  "when the first phase began");
 	}
-	if (tables->len > 1)
-		summary_add_nodes(r->tree, &tables->at[tables->len - 1], "at the end");
+	if (run->n_snapshots > 1)
+		summary_add_nodes(r->tree, &run->snapshots[run->n_snapshots - 1],
+				  "at the end");
 }
 
 void report_markdown(const struct findings *f, const struct verdicts *v,
-		     const struct run_tables *tables, struct strbuf *out)
+		     struct strbuf *out)
 {
 	struct message verdict = sentence_verdict(v->overall);
 	struct tree tree = {.styles_messages = true};
@@ -134,7 +137,7 @@ void report_markdown(const struct findings *f, const struct verdicts *v,
 	section_add(&r, SECTION_EXPECTATIONS);
 	(void)tree_add(&tree, BLOCK_FOLD, "Details");
 	tree_open(&tree);
-	summary_add_details(&r, tables);
+	summary_add_details(&r);
 	tree_close(&tree);
 	tree_to_markdown(&tree, out);
 	tree_release(&tree);

@@ -8,14 +8,8 @@
 
 #include "runner/report/loaded_run.h"
 
-/* The tables of a run's snapshots, in its order; none: an earlier version recorded it. Borrowed. */
-struct run_tables {
-	const struct description *at;
-	size_t len;
-};
-
 /* Question, setup, the answer in a paragraph, verdict, expectations. */
 void report_markdown(const struct findings *f, const struct verdicts *v,
-		     const struct run_tables *tables, struct strbuf *out);
+		     struct strbuf *out);
 
 #endif

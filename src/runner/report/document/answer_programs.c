@@ -72,15 +72,6 @@ static bool programs_rest_within(const struct writer *w, enum program_role role,
 	return n && resting == n;
 }
 
-static bool kchaos_writes_to(const struct plan *plan, const char *topic)
-{
-	for (size_t i = 0; i < plan->n_workloads; i++)
-		if (plan->workloads[i].kind == WORKLOAD_PRODUCE &&
-		    strcmp(plan->workloads[i].topic, topic) == 0)
-			return true;
-	return false;
-}
-
 bool programs_next_subject(const struct writer *w, struct span s, unsigned kinds,
 			   struct subject *x)
 {
@@ -88,7 +79,7 @@ bool programs_next_subject(const struct writer *w, struct span s, unsigned kinds
 		bool is_group = x->kind == SUBJECT_GROUP;
 
 		if (kinds & KIND_BIT(x->kind) && x->is_active && x->is_measured &&
-		    (is_group || !kchaos_writes_to(w->plan, x->watch->name)) &&
+		    (is_group || !plan_writes_to(w->plan, x->watch->name)) &&
 		    !programs_rest_within(
 			    w, is_group ? PROGRAM_CONSUMER : PROGRAM_PRODUCER, s))
 			return true;
@@ -119,7 +110,7 @@ static bool workload_works_with_programs(const struct writer *w,
 		if (x.is_active && x.kind == SUBJECT_GROUP &&
 		    text_list_has(&x.watch->topics, p->topic))
 			return true;
-	return !kchaos_writes_to(w->plan, p->topic);
+	return !plan_writes_to(w->plan, p->topic);
 }
 
 bool workload_stands_in(const struct writer *w, size_t workload, struct span s)

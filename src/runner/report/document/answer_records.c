@@ -1,8 +1,6 @@
 /* answer_records.c - answers about the records, their replicas, and the expectations. */
 #include "runner/report/document/answers.h"
 
-#include "application/report/arrival_story.h"
-#include "application/report/capture_story.h"
 #include "runner/analyse/subjects/data_entries.h"
 #include "runner/report/sections/records_story.h"
 
@@ -164,8 +162,8 @@ static void answer_users_records(struct writer *w, const struct answer_query *q)
 {
 	for (struct subject s = {0}; subject_next(w->f, &s);)
 		if (!s.ledger && question_means_subject(w, q, &s))
-			w_say_all(w, s.ids ? story_arrival(w->f, &s, false)
-					   : story_capture_total(w->f, &w->loaded->v));
+			w_say_all(w, section_tell(s.ids ? SECTION_IDS : SECTION_CAPTURE,
+						  w->f, &w->loaded->v, &s, false));
 }
 
 bool question_names_owner(struct writer *w, const struct answer_query *q,

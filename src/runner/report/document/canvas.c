@@ -37,7 +37,9 @@ const char *canvas_shortened(const char *text, int px)
 	return shown;
 }
 
-bool canvas_fits(const struct canvas *c, double from_s, double to_s, const char *text)
+/* Is there room for a text between two instants? */
+static bool canvas_fits(const struct canvas *c, double from_s, double to_s,
+			const char *text)
 {
 	double px = (to_s - from_s) / canvas_span(c) *
 		    (CHART_WIDTH - c->left - CHART_RIGHT);

@@ -53,8 +53,6 @@ double canvas_span(const struct canvas *c); /* seconds on the axis */
 size_t canvas_text_width(const char *text);
 /* The text, or its start and an ellipsis, in so many pixels. It is in the pool of messages. */
 const char *canvas_shortened(const char *text, int px);
-/* Is there room for a text between two instants? */
-bool canvas_fits(const struct canvas *c, double from_s, double to_s, const char *text);
 /* Is there room for a phase's number and name? */
 bool canvas_phase_fits(const struct canvas *c, size_t phase);
 /* The last of the phases from this one on that have its number. */

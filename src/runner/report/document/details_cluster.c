@@ -1,6 +1,4 @@
 /* details_cluster.c - the details of answers about the cluster and its data. */
-#include "application/report/arrival_story.h"
-#include "application/report/capture_story.h"
 #include "runner/report/document/sections.h"
 #include "runner/report/sections/cluster_story.h"
 
@@ -73,7 +71,9 @@ void details_reconciliation(struct writer *w, const struct answer_query *q)
 			w_sentences(w, story_reconciliation(w->f, &s, true));
 	for (struct subject s = {0}; subject_next_of(w->f, SOURCE_IDS, &s);)
 		if (answer_means(w, q, s.workload))
-			w_sentences(w, story_arrival(w->f, &s, true));
+			w_sentences(w, section_tell(SECTION_IDS, w->f, &w->loaded->v, &s,
+						    true));
 	if (!q->answer->of)
-		w_sentences(w, story_captured_clients(w->f, &w->loaded->v));
+		w_sentences(w, section_tell(SECTION_CAPTURE, w->f, &w->loaded->v, nullptr,
+					    true));
 }

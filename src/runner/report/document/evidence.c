@@ -11,9 +11,9 @@ enum { PARTITIONS_QUOTED = 8, LINE_QUOTED = 230 /* characters */ };
 
 const struct description *tables_at(const struct writer *w, size_t phase)
 {
-	for (size_t i = 0; i < w->loaded->n_tables; i++)
-		if (w->loaded->tables[i].phase == (int)phase)
-			return &w->loaded->tables[i];
+	for (size_t i = 0; i < w->f->run->n_snapshots; i++)
+		if (w->f->run->snapshots[i].phase == (int)phase)
+			return &w->f->run->snapshots[i];
 	return NULL;
 }
 
@@ -30,9 +30,9 @@ static void evidence_fence(struct writer *w, enum msg_id caption,
 
 struct topic_plan recorded_topic(const struct writer *w, const char *name)
 {
-	for (size_t i = 0; i < w->loaded->n_tables; i++) {
-		const struct described_topic *t = description_topic(&w->loaded->tables[i],
-								    name);
+	for (size_t i = 0; i < w->f->run->n_snapshots; i++) {
+		const struct described_topic *t = description_topic(
+			&w->f->run->snapshots[i], name);
 
 		if (t && t->n_partitions)
 			return (struct topic_plan){

@@ -1,5 +1,4 @@
 /* lessons.c - the conclusions in plain words: what the cluster bore, and what it cost. */
-#include "external/report/user_data_story.h"
 #include "runner/report/document/sections.h"
 #include "runner/report/sections/story.h"
 #include "runner/report/sections/watch_story.h"
@@ -172,7 +171,8 @@ static void lessons_of_sections(struct writer *w)
 			continue;
 		if (id == SECTION_YOURS && !w->is_verbose && w->plan->n_programs) {
 			/* The steps have their errors and stalls. */
-			w_sentences(w, story_user_data(w->f, &w->loaded->v, false));
+			w_sentences(w, section_tell(SECTION_YOURS, w->f, &w->loaded->v,
+						    nullptr, false));
 			w_sentences(w, story_watch_troubles(w->f, false));
 		} else {
 			w_section(w, id,

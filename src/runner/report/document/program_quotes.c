@@ -9,7 +9,7 @@ enum { TROUBLES_QUOTED = 3 /* kinds */ };
 struct output_course {
 	const struct output_line *first, *last;
 	/* NULL: it printed none. */
-	const struct output_line *first_trouble, *last_trouble;
+	const struct output_line *first_trouble;
 	/* The lines around the troubles; NULL: there is none. */
 	const struct output_line *before, *after;
 	/* Usual lines between the first trouble and the last. */
@@ -61,7 +61,6 @@ static struct output_course output_course_of(const struct findings *f,
 		c.last = l;
 		if (output_is_trouble(&c, l)) {
 			c.first_trouble = c.first_trouble ? c.first_trouble : l;
-			c.last_trouble = l;
 			c.meanwhile = successes;
 			c.after = NULL;
 		} else if (output_is_success(&c, l) && !c.first_trouble) {

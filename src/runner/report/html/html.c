@@ -119,10 +119,3 @@ char *page_when(const struct page *p, char *buf, size_t cap, int64_t at_ns)
 	return page_figure(p, buf, cap, "%s",
 			   at_ns == NEVER ? "-" : ELAPSED_TEXT(at_ns, p->f->begin_ns));
 }
-
-const char *page_node(const struct page *p, int32_t id)
-{
-	const char *name = topology_name(&p->f->run->header.topology, id);
-
-	return name ? name : W(p, NOBODY);
-}

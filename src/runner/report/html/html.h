@@ -64,8 +64,6 @@ static inline bool page_has_timeline(const struct page *p)
 	return p->f->end_ns > p->f->begin_ns;
 }
 
-const char *page_node(const struct page *p, int32_t id);
-
 /* ---- the sections of a run, in their order; each appends itself to p->out ---- */
 
 /* Verdict, findings, picture and figures; below the timeline, story and expectations (summary_section.c). */

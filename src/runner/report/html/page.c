@@ -44,7 +44,7 @@ static void page_write_snapshots(const struct page *p)
 	struct report r = page_report(p, &tree);
 
 	section_begin(p, "cluster", W(p, CLUSTER));
-	section_snapshots(&r, p->r->tables, p->r->n_tables);
+	section_snapshots(&r);
 	html_write_tree(p, &tree);
 	section_end(p);
 }

@@ -21,7 +21,27 @@ struct results {
 	struct verdicts v;
 };
 
+static inline const struct findings *results_findings(const void *context)
+{
+	return &((const struct results *)context)->f;
+}
+
 extern const struct json_table results_table; /* of the object that is the file */
+
+/* The members that the products add. Their `make` reads the findings of its context. */
+enum {
+	PART_ARRIVALS,
+	PART_APPLICATION,
+	PART_HEALTH,
+	PART_USER_DATA,
+	PART_CAPTURE,
+	RESULTS_PARTS
+};
+extern struct json_table results_parts[RESULTS_PARTS];
+/* The other arguments are the tables of the objects in that member. */
+#define RESULTS_PART(id, function, ...)                                                \
+	static const struct json_table *const id##_objects[] = {__VA_ARGS__, nullptr}; \
+	REGISTER_ROW(results_parts, id, .make = (function), .objects = id##_objects)
 
 /* The tables of the objects in it. `context` of all of them is a struct results. */
 
@@ -40,28 +60,12 @@ extern const struct json_table node_table, state_table, exit_table, controller_t
 extern const struct json_table program_table, watched_table, stall_table;
 json_make_fn programs_json, watched_json; /* of a struct findings */
 
-/* results_arrivals.c */
-extern const struct json_table arrival_table, arrival_stage_table, arrival_group_table;
-json_make_fn arrivals_json; /* of a struct findings */
-
-/* results_capture.c */
-extern const struct json_table capture_table, captured_client_table, client_records_table,
-	client_damage_table, client_group_table, client_error_table, client_pause_table,
-	client_return_table;
-json_make_fn capture_json; /* of a struct findings */
-
 /* results_whole_cluster.c */
 extern const struct json_table whole_cluster_table, partition_outage_table,
 	weakness_table;
 
 /* results_changes.c */
 extern const struct json_table change_table, skip_table;
-
-/* results_application.c */
-extern const struct json_table application_table, application_client_table,
-	client_problem_table, connector_table, connector_span_table, checklist_item_table,
-	acceptance_table;
-json_make_fn application_json; /* of findings.application */
 
 /* results_advice.c */
 /* The name of a workload, by its index in the plan. */
@@ -80,13 +84,8 @@ json_t *replacement_json(const void *context, const void *replacement);
 /* results_summary.c */
 extern const struct json_table figure_table;
 
-/* results_user_data.c */
-extern const struct json_table data_entry_table;
-json_t *data_entries_json(const void *context, const void *findings);
-
 /* results_coverage.c */
-extern const struct json_table coverage_item_table, episode_table;
-json_t *episodes_json(const void *context, const void *findings);
+extern const struct json_table coverage_item_table;
 json_t *coverage_json(const void *context, const void *findings);
 
 /* The name of a struct record_ref. */

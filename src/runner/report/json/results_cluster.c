@@ -190,16 +190,9 @@ static const struct json_row lost_rows[] = {
 };
 const struct json_table lost_table = {.name = "lost", .rows = lost_rows};
 
-static json_t *reconciled_name_json(const void *context, const void *workload)
-{
-	const struct results *r = context;
-
-	return value_text(r->header.plan.workloads[*(const size_t *)workload].name);
-}
-
 #define RECORDS(member) VALUE_AT(struct reconciliation, member)
 static const struct json_row reconciliation_rows[] = {
-	{"workload", VALUE_BY(struct reconciliation, workload, "s", reconciled_name_json),
+	{"workload", VALUE_BY(struct reconciliation, workload, "s", workload_index_json),
 	 NULL},
 	{"produced", RECORDS(tally.sent), "acked + rejected + unknown"},
 	{"acked", RECORDS(tally.acked), "acked_found + lost + unverified"},

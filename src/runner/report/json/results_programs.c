@@ -90,7 +90,7 @@ static json_t *watch_end_lag_json(UNUSED const void *context, const void *findin
 
 static json_t *watch_lags_json(const void *context, const void *finding)
 {
-	const struct findings *f = &((const struct results *)context)->f;
+	const struct findings *f = results_findings(context);
 	const struct watch_finding *w = finding;
 	json_t *all = json_array();
 	int64_t before = 0;
@@ -120,7 +120,7 @@ static json_t *watch_growth_json(UNUSED const void *context, const void *finding
 
 static json_t *watch_phase_growth_json(const void *context, const void *finding)
 {
-	const struct findings *f = &((const struct results *)context)->f;
+	const struct findings *f = results_findings(context);
 	const struct watch_finding *w = finding;
 	json_t *all = json_array();
 

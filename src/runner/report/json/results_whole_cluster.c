@@ -120,9 +120,9 @@ static const struct json_row whole_cluster_rows[] = {
 	 VALUE_LIST(struct findings, design.weaknesses, design.n_weaknesses,
 		    &weakness_table),
 	 NULL},
-	{"health", VALUE_MADE("[episode]", episodes_json),
+	{"health", VALUE_PART("[episode]", &results_parts[PART_HEALTH]),
 	 "with the expectation `healthy`"},
-	{"user_data", VALUE_MADE("[data_entry]", data_entries_json), NULL},
+	{"user_data", VALUE_PART("[data_entry]", &results_parts[PART_USER_DATA]), NULL},
 	{"not_checked", VALUE_MADE("[s]", not_checked_json), "the wording may change"},
 	JSON_ROW_END,
 };

@@ -1,6 +1,7 @@
+#include "runner/report/render/json_table.h"
+
 #include "base/codes.h"
 #include "base/utf8.h"
-#include "runner/report/render/json_table.h"
 
 #include <math.h>
 
@@ -54,7 +55,10 @@ static json_t *json_write_one(const struct json_source *s, const char *at,
 	case JSON_KIND_DOUBLE: return json_write_double(s, LOAD(double, at));
 	case JSON_KIND_TEXT: return value_text(json_load_pointer(at));
 	case JSON_KIND_TABLE: return json_table_object(s->table, at, context);
-	case JSON_KIND_MADE: return s->make(context, at);
+	case JSON_KIND_MADE:
+		if (s->make)
+			return s->make(context, at);
+		return s->table->make ? s->table->make(context, at) : nullptr;
 	}
 	return NULL;
 }

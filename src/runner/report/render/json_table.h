@@ -67,6 +67,8 @@ struct json_table {
 	bool is_columns; /* written by json_table_columns() */
 	/* Of a file, or of what a command prints: the tables of all objects in it, NULL ends them. */
 	const struct json_table *const *objects;
+	/* Of a part that a product fills, which has only this and `objects`. NULL: the member is left out. */
+	json_make_fn *make;
 };
 
 #define JSON_MEMBER(type, member) (((const type *)0)->member)
@@ -154,6 +156,12 @@ struct json_table {
 #define VALUE_MADE(json_type, function)                                         \
 	{                                                                       \
 		.kind = JSON_KIND_MADE, .json = (json_type), .make = (function) \
+	}
+
+/* The same by the function of a part. */
+#define VALUE_PART(json_type, part)                                          \
+	{                                                                    \
+		.kind = JSON_KIND_MADE, .json = (json_type), .table = (part) \
 	}
 
 /* An enum code, as the text that `kchaos explain` takes; null: none. */

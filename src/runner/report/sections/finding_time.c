@@ -2,7 +2,7 @@
 
 #include "runner/analyse/cluster/ailments.h"
 #include "runner/analyse/history/examples.h"
-#include "runner/analyse/subjects/connectors.h"
+#include "runner/analyse/subjects/application.h"
 #include "runner/expect/headline.h"
 
 /* From a cause to its effect. */

@@ -1,5 +1,4 @@
 /* records_section.c - what became of the records of kchaos' own producers. */
-#include "application/report/arrival_story.h"
 #include "runner/report/sections/records_story.h"
 #include "runner/report/sections/section_list.h"
 #include "runner/report/sections/story.h"

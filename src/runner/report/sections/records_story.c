@@ -1,6 +1,5 @@
 #include "runner/report/sections/records_story.h"
 
-#include "application/report/arrival_story.h"
 #include "base/format.h"
 #include "runner/analyse/common/active_faults.h"
 #include "runner/analyse/coverage/coverage.h"

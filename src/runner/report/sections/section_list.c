@@ -1,10 +1,6 @@
 #include "runner/report/sections/section_list.h"
 
-#include "application/report/application_story.h"
-#include "application/report/arrival_story.h"
-#include "application/report/capture_story.h"
 #include "base/mem.h"
-#include "external/report/user_data_story.h"
 #include "runner/report/sections/cluster_story.h"
 #include "runner/report/sections/coverage_story.h"
 #include "runner/report/sections/exit_story.h"
@@ -53,6 +49,14 @@ void report_add_paragraph(const struct report *r, struct message m, enum style m
 	free(text);
 }
 
+void report_add_entry(const struct report *r, const char *label, struct message m)
+{
+	SCOPED(text_free) char *text = m.en ? styled_of_plain(m.en) : nullptr;
+
+	if (text)
+		(void)tree_add_entry(r->tree, label, ENTRY_COLUMN, text);
+}
+
 void report_add_titles(const struct report *r, struct table *t, const enum msg_id *ids,
 		       size_t n)
 {
@@ -97,44 +101,9 @@ void report_add_left_out(const struct report *r, size_t all, size_t shown)
 
 /* ---- sections that are lists of sentences ---- */
 
-/* There the verdict and the findings have the counts of a failure, and each count stands once. */
-static bool report_is_check_screen(const struct report *r)
+bool report_is_check_screen(const struct report *r)
 {
 	return r->detail == DETAIL_SCREEN && report_is_about_application(r);
-}
-
-static void section_ids(const struct report *r)
-{
-	struct sentences all = report_is_check_screen(r)
-				       ? story_arrivals_brief(r->f, r->v->overall ==
-									    VERDICT_FAIL)
-				       : story_arrivals(r->f, r->detail == DETAIL_FULL);
-	size_t n = 0;
-
-	for (size_t i = 0; i < all.len; i++)
-		if (!(all.at[i].flags & SENTENCE_DETAIL) ||
-		    !summary_states(r->v, all.at[i].text.en))
-			all.at[n++] = all.at[i];
-	all.len = n;
-	report_add(r, all, STYLE_BAD);
-}
-
-static void section_capture(const struct report *r)
-{
-	struct subject all = subject_of_capture(r->f);
-
-	if (!all.capture || (r->detail == DETAIL_SCREEN && r->f->cluster_too_small))
-		return;
-	if (report_is_check_screen(r) &&
-	    (r->v->overall == VERDICT_FAIL || findings_have_source(r->f, SOURCE_IDS)))
-		return;
-	if (r->detail == DETAIL_FULL)
-		report_add_phrase(r, MSG_CAPTURED_HELP);
-	report_add(r,
-		   (r->detail == DETAIL_FULL ? story_captured_clients
-					     : story_capture_total)(r->f, r->v),
-		   subject_verdict(r->f, &all, true) == VERDICT_FAIL ? STYLE_BAD
-								     : STYLE_WARNING);
 }
 
 static void section_replaced(const struct report *r)
@@ -154,7 +123,9 @@ static void section_replaced(const struct report *r)
 
 static void section_yours(const struct report *r)
 {
-	report_add(r, story_user_data(r->f, r->v, r->detail == DETAIL_FULL),
+	report_add(r,
+		   section_tell(SECTION_YOURS, r->f, r->v, nullptr,
+				r->detail == DETAIL_FULL),
 		   STYLE_WARNING);
 	if (report_is_check_screen(r) && r->v->overall == VERDICT_FAIL)
 		return;
@@ -224,13 +195,6 @@ static void section_coverage(const struct report *r)
 				     STYLE_NONE);
 }
 
-static void section_application(const struct report *r)
-{
-	report_add(r, story_application(r->f), STYLE_BAD);
-	if (r->detail == DETAIL_FULL)
-		section_accept(r);
-}
-
 /* ---- the list ---- */
 
 static const struct {
@@ -245,10 +209,24 @@ static const struct {
 #undef SECTION_ROW
 };
 
+struct section_part section_parts[SECTION_COUNT];
+
 void section_add(const struct report *r, enum section_id id)
 {
-	if (r->detail >= section_rows[id].least)
-		section_rows[id].add(r);
+	section_fn *add = section_rows[id].add ? section_rows[id].add
+					       : section_parts[id].add;
+
+	if (add && r->detail >= section_rows[id].least)
+		add(r);
+}
+
+struct sentences section_tell(enum section_id id, const struct findings *f,
+			      const struct verdicts *v, const struct subject *of,
+			      bool is_full)
+{
+	if (!section_parts[id].tell)
+		return (struct sentences){};
+	return section_parts[id].tell(f, v, of, is_full);
 }
 
 void sections_add_titled(const struct report *r, size_t rank, unsigned except)

@@ -12,7 +12,8 @@
 #include "runner/report/render/tree.h"
 #include "runner/report/sections/sentences.h"
 
-/* In the order of reading: id, function, least detail, anchor on the page, label on the last screen, title. */
+/* In the order of reading: id, function, least detail, anchor on the page, label on the last screen, title.
+ * A product gives the function of a row that has none. */
 #define SECTIONS(X)                                                                     \
 	X(PHASES, section_phases, FULL, "course", "", PAGE_PHASES)                      \
 	X(ACTIONS, section_actions, FULL, "actions", "", PAGE_ACTIONS)                  \
@@ -26,15 +27,15 @@
 	X(ASKED, section_asked, SCREEN, "asked", "measured", SECTION_ASKED)             \
 	X(LOGS, section_logs, FULL, "logs", "", PAGE_LOGS)                              \
 	X(RECORDS, section_records, SCREEN, "settled", "records", PAGE_RECONCILIATION)  \
-	X(IDS, section_ids, SCREEN, "ids", "ids", SECTION_IDS)                          \
-	X(CAPTURE, section_capture, SCREEN, "captured", "capture", CAPTURED_CLIENTS)    \
+	X(IDS, nullptr, SCREEN, "ids", "ids", SECTION_IDS)                              \
+	X(CAPTURE, nullptr, SCREEN, "captured", "capture", CAPTURED_CLIENTS)            \
 	X(REPLACED, section_replaced, SCREEN, "replaced", "replaced", SECTION_REPLACED) \
 	X(YOURS, section_yours, SCREEN, "yours", "yours", SECTION_YOURS)                \
 	X(EXITS, section_exits, SUMMARY, "exits", "", SECTION_EXITS)                    \
 	X(MEASUREMENT, section_measurement, FULL, "quality", "", PAGE_QUALITY)          \
 	X(CLUSTER, section_whole_cluster, SCREEN, "whole", "cluster",                   \
 	  PAGE_WHOLE_CLUSTER)                                                           \
-	X(APPLICATION, section_application, SCREEN, "application", "", APP_TITLE)       \
+	X(APPLICATION, nullptr, SCREEN, "application", "", APP_TITLE)                   \
 	X(COVERAGE, section_coverage, SCREEN, "coverage", "coverage", COVERAGE_TITLE)   \
 	X(EXPECTATIONS, section_expectations, SCREEN, "expect", "", PAGE_EXPECTATIONS)  \
 	X(NEXT_STEPS, section_findings, SCREEN, "next", "", SECTION_NEXT_STEPS)
@@ -77,6 +78,22 @@ const char *section_title(enum section_id id, enum lang lang);
 
 typedef void section_fn(const struct report *r);
 
+/* What a product adds to a section. Any member may be missing. */
+extern struct section_part {
+	section_fn *add;
+	/* For the formats that place its sentences themselves. `of`: only those about this subject; or NULL. */
+	struct sentences (*tell)(const struct findings *f, const struct verdicts *v,
+				 const struct subject *of, bool is_full);
+	/* Lines with labels of their own on the last screen. */
+	section_fn *add_entries;
+} section_parts[SECTION_COUNT];
+#define SECTION_PART(id, ...) REGISTER_ROW(section_parts, id, __VA_ARGS__)
+
+/* The result of `tell`; none without it. */
+[[nodiscard]] struct sentences section_tell(enum section_id id, const struct findings *f,
+					    const struct verdicts *v,
+					    const struct subject *of, bool is_full);
+
 /* These sum up the sections of the list, and a format puts them where it wants. */
 /* What follows the verdict: the findings in order of damage, each with its "Fix:" as a child. It is
  * SECTION_NEXT_STEPS. */
@@ -92,8 +109,8 @@ section_fn section_key_figures;
 struct sentences story_figures(const struct verdicts *v);
 /* What was asked of which cluster; in English. */
 section_fn section_question;
-/* Nodes, quorum and topics at the boundaries of the phases, which only a loaded run has. */
-void section_snapshots(const struct report *r, const struct description *all, size_t len);
+/* Nodes, quorum and topics at the boundaries of the phases. */
+section_fn section_snapshots;
 
 /* Where the text behind a time or a label begins on a terminal. */
 enum { ENTRY_COLUMN = CLOCK_WIDTH + 2 };
@@ -102,14 +119,15 @@ enum { SCREEN_WORKLOADS = 8 };
 
 /* Then the lines about its clients take the place of the story on the last screen. */
 bool report_is_about_application(const struct report *r);
+/* That screen. Its verdict and findings have the counts of a failure, and each count stands once. */
+bool report_is_check_screen(const struct report *r);
 
 /* ---- for the sections ---- */
 
 /* Those that have a file of their own. */
 section_fn section_phases, section_actions, section_outages, section_availability,
 	section_throughput, section_leaders, section_logs, section_records,
-	section_expectations, section_changes, section_asked, section_accept,
-	section_topic_growth;
+	section_expectations, section_changes, section_asked, section_topic_growth;
 
 /* The text of a message for a block of this tree. Caller frees. */
 char *tree_text_of(const struct tree *t, const struct message *m, enum lang lang);
@@ -118,6 +136,7 @@ void report_add(const struct report *r, struct sentences all, enum style bad);
 void report_add_phrase(const struct report *r, enum msg_id id);
 /* None: nothing is added. */
 void report_add_paragraph(const struct report *r, struct message m, enum style mood);
+void report_add_entry(const struct report *r, const char *label, struct message m);
 void report_add_titles(const struct report *r, struct table *t, const enum msg_id *ids,
 		       size_t n);
 #define TABLE_TITLES(r, t, ...)                                        \

@@ -1,8 +1,6 @@
-#include "application/report/capture_story.h"
 #include "runner/report/sections/sentences.h"
 #include "runner/report/sections/whole_cluster.h"
 
-#include "application/report/arrival_story.h"
 #include "base/field.h"
 #include "base/format.h"
 #include "base/mem.h"
@@ -13,6 +11,7 @@
 #include "runner/advice/advice.h"
 #include "runner/analyse/workloads/availability.h"
 #include "runner/report/sections/records_story.h"
+#include "runner/report/sections/section_list.h"
 
 #include <inttypes.h>
 
@@ -598,8 +597,10 @@ void verdict_append_evidence(const struct loaded_run *t, const struct expect_res
 		for (struct subject s = {0}; subject_next_of(&t->f, SOURCE_LEDGER, &s);)
 			verdict_print_lost(&p, &s);
 	if (expect_is(x, EXPECT_OF_USERS_RECORDS)) {
-		sentences_append_lines(story_arrivals(&t->f, true), out);
-		sentences_append_lines(story_captured_clients(&t->f, &t->v), out);
+		sentences_append_lines(
+			section_tell(SECTION_IDS, &t->f, &t->v, nullptr, true), out);
+		sentences_append_lines(
+			section_tell(SECTION_CAPTURE, &t->f, &t->v, nullptr, true), out);
 	}
 	verdict_print_failed_actions(&p);
 	verdict_print_next_steps(&p, j);

@@ -201,8 +201,11 @@ static void snapshot_tell(const struct report *r, const struct description *d,
 	snapshot_clear(&now);
 }
 
-void section_snapshots(const struct report *r, const struct description *all, size_t len)
+void section_snapshots(const struct report *r)
 {
+	const struct description *all = r->f->run->snapshots;
+	size_t len = r->f->run->n_snapshots;
+
 	report_add_phrase(r, len ? MSG_PAGE_CLUSTER_HELP : MSG_PAGE_NO_TABLES);
 	for (size_t i = 0; i < len; i++) {
 		struct cluster_snapshot before = {0};

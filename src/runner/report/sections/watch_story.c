@@ -3,7 +3,7 @@
 #include "model/run/watched.h"
 #include "runner/analyse/programs/programs.h"
 #include "runner/analyse/programs/stall_cause.h"
-#include "runner/analyse/subjects/connectors.h"
+#include "runner/analyse/subjects/application.h"
 #include "runner/report/sections/output_story.h"
 
 enum { STALLS_LISTED = 10, TROUBLES_LISTED = 3, MEMBERS_LISTED = 5 };

@@ -1,7 +1,5 @@
 #include "runner/report/sections/whole_cluster.h"
 
-#include "application/report/arrival_story.h"
-#include "application/report/capture_story.h"
 #include "runner/analyse/cluster/ailments.h"
 #include "runner/report/sections/time_of_day.h"
 

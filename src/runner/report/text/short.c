@@ -2,6 +2,7 @@
 #include "runner/report/text/text.h"
 
 #include "runner/analyse/common/record_names.h"
+#include "runner/report/sections/coverage_story.h"
 #include "runner/report/sections/story.h"
 
 /* Of a terminal of 24, with a prompt below them. */
@@ -60,6 +61,31 @@ static void short_print_blocks(const struct text *t, const char *label,
 		(void)tree_add_entry(t->tree, label, ENTRY_COLUMN, blocks->at[i].text);
 }
 
+/* A run that has waited for traffic in vain has none. */
+static void short_print_entries(const struct report *r, enum section_id id)
+{
+	if (section_parts[id].add_entries && !findings_idle_ns(r->f))
+		section_parts[id].add_entries(r);
+}
+
+static void short_print_coverage(const struct report *r)
+{
+	if (findings_idle_ns(r->f))
+		return;
+	struct message untried = sentence_of_covered(r->f, r->v, COVERED_BUG,
+						     COVERAGE_NOT_TRIED);
+	struct message faults = sentence_of_covered(r->f, r->v, COVERED_FAULT,
+						    COVERAGE_NOT_TRIED);
+
+	if (faults.en)
+		message_append(&untried, "; ", faults);
+	short_print_entries(r, SECTION_COVERAGE);
+	report_add_entry(r, "not tried", untried);
+	report_add_entry(
+		r, "not seen",
+		sentence_of_covered(r->f, r->v, COVERED_APPLICATION, COVERAGE_NOT_SEEN));
+}
+
 static void short_print_notes(const struct text *t)
 {
 	struct tree notes = {0};
@@ -106,11 +132,11 @@ static void short_print_body(const struct text *t, const struct screen *s)
 	if (s->with & WITH_TIMELINE)
 		short_print_timeline(t, s->with & WITH_CLUSTER);
 	if (s->with & WITH_CLIENTS)
-		short_print_clients(t);
+		short_print_entries(&r, SECTION_APPLICATION);
 	if (s->is_check && s->with & WITH_PATH)
-		short_print_paths(t);
+		short_print_entries(&r, SECTION_IDS);
 	short_print_sections(t, s->is_terse);
-	short_print_coverage(t);
+	short_print_coverage(&r);
 	short_print_notes(t);
 	short_print_files(t, s);
 	short_print_proof(t, s);

@@ -33,9 +33,4 @@ void short_print_timeline(const struct text *t, bool with_cluster);
 void short_print_cluster(const struct char_timeline *s, size_t label_width,
 			 struct strbuf *out);
 
-/* short_application.c: a line for each client; the phases of the losses, and what was not tried or seen. */
-void short_print_paths(const struct text *t);
-void short_print_clients(const struct text *t);
-void short_print_coverage(const struct text *t);
-
 #endif

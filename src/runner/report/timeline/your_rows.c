@@ -5,7 +5,7 @@
 #include "model/run/watched.h"
 #include "runner/analyse/cluster/ailments.h"
 #include "runner/analyse/programs/programs.h"
-#include "runner/analyse/subjects/connectors.h"
+#include "runner/analyse/subjects/application.h"
 #include "runner/report/sections/watch_story.h"
 
 /* Fills `s` up to the end of its last errors, and returns that. */

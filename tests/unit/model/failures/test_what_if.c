@@ -1,7 +1,7 @@
 /* What the loss of nodes does to the clients of a cluster, from its description alone. */
 #include "base/clock.h"
 #include "base/mem.h"
-#include "model/failures/what_if.h"
+#include "predict/what_if/what_if_text.h"
 #include "sanitizer.h"
 #include "unit.h"
 

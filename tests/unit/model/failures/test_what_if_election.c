@@ -1,7 +1,7 @@
 /* Does a stop lose records by an unclean election? */
 #include "base/mem.h"
-#include "model/failures/what_if.h"
 #include "predict/input/tool_output.h"
+#include "predict/what_if/what_if_text.h"
 #include "unit.h"
 
 #include <string.h>

@@ -5,6 +5,8 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "kept_run.h"
+#include "predict/check/forecast_check.h"
+#include "runner/analyse/findings/analysis_step.h"
 #include "runner/report/loaded_run.h"
 #include "sanitizer.h"
 #include "scratch.h"
@@ -27,8 +29,8 @@ struct totals {
 
 static void add_records(struct totals *all, const struct loaded_run *run)
 {
-	for (size_t i = 0; i < run->forecast.n_losses; i++) {
-		const struct checked_loss *c = &run->forecast.losses[i];
+	for (size_t i = 0; i < run->f.forecast->n_losses; i++) {
+		const struct checked_loss *c = &run->f.forecast->losses[i];
 
 		if (c->agreement == AGREES || c->agreement == DIFFERS)
 			all->records[c->may_lose][c->lost > 0]++;
@@ -55,15 +57,15 @@ static void add_run(struct totals *all, const char *dir)
 	ck_assert_msg(loaded_run_open(&run, dir, false, &e) == 0, "%s", e.msg);
 	all->runs++;
 	for (size_t i = 0; i <= NOT_SHOWN; i++) {
-		size_t n = run.forecast.count[i] - run.forecast.count_early[i];
+		size_t n = run.f.forecast->count[i] - run.f.forecast->count_early[i];
 
 		all->count[i] += n;
 		all->of_shipped[i] += is_of_shipped_scenario(&run) ? n : 0;
 	}
 	add_records(all, &run);
-	if (run.forecast.count[DIFFERS]) {
+	if (run.f.forecast->count[DIFFERS]) {
 		strbuf_addf(&all->missed, "\n%s\n", loaded_run_name(&run));
-		forecast_check_text(&run.forecast, &all->missed);
+		forecast_check_text(run.f.forecast, &all->missed);
 	}
 	loaded_run_close(&run);
 }
@@ -170,8 +172,8 @@ TEST(a_rolling_restart_that_waited_for_the_isr_is_not_expected_below_the_minimum
 	struct loaded_run run;
 
 	kept_open(&run, "rolling-upgrade");
-	ck_assert_str_eq(run.forecast.forecast.phases[1].name, "upgrade");
-	checkout = &run.forecast.forecast.phases[1].workloads[0];
+	ck_assert_str_eq(run.f.forecast->forecast.phases[1].name, "upgrade");
+	checkout = &run.f.forecast->forecast.phases[1].workloads[0];
 	ck_assert_str_eq(checkout->workload, "checkout");
 	ck_assert_int_ne(checkout->why, RULE_BELOW_MIN_ISR);
 	ck_assert_int_lt(checkout->ns.most, 3 * NS_PER_S);
@@ -184,13 +186,13 @@ TEST(a_claim_returns_only_if_the_cluster_was_whole_again)
 	size_t last;
 
 	kept_open(&run, "jbod");
-	ck_assert_pstr_eq(run.forecast.forecast.phases[2].no_claim, "command");
-	ck_assert(run.forecast.forecast.records[0].loss_is_unknown);
+	ck_assert_pstr_eq(run.f.forecast->forecast.phases[2].no_claim, "command");
+	ck_assert(run.f.forecast->forecast.records[0].loss_is_unknown);
 	loaded_run_close(&run);
 	kept_open(&run, "cpu-starved-broker");
 	last = run.run.header.plan.n_phases - 1;
-	ck_assert_pstr_eq(run.forecast.forecast.phases[1].no_claim, "cpu");
-	ck_assert_ptr_null(run.forecast.forecast.phases[last].no_claim);
+	ck_assert_pstr_eq(run.f.forecast->forecast.phases[1].no_claim, "cpu");
+	ck_assert_ptr_null(run.f.forecast->forecast.phases[last].no_claim);
 	loaded_run_close(&run);
 }
 
@@ -200,13 +202,13 @@ TEST(a_loss_that_was_called_impossible_is_wrong)
 	struct loaded_run run;
 
 	kept_open(&run, "minority-kill");
-	ck_assert_str_eq(run.forecast.losses[0].workload, "checkout");
-	ck_assert_int_eq(run.forecast.losses[0].agreement, AGREES);
+	ck_assert_str_eq(run.f.forecast->losses[0].workload, "checkout");
+	ck_assert_int_eq(run.f.forecast->losses[0].agreement, AGREES);
 	run.f.reconciliations[0].tally.lost = 3;
-	forecast_check_release(&run.forecast);
-	forecast_check_make(&run.forecast, &run.f, run.tables, run.n_tables);
-	ck_assert_int_eq(run.forecast.losses[0].agreement, DIFFERS);
-	forecast_check_text(&run.forecast, &text);
+	analysis_steps[STEP_FORECAST].release(&run.f);
+	analysis_steps[STEP_FORECAST].find(&run.f, nullptr);
+	ck_assert_int_eq(run.f.forecast->losses[0].agreement, DIFFERS);
+	forecast_check_text(run.f.forecast, &text);
 	ck_assert_ptr_nonnull(
 		strstr(strbuf_text(&text),
 		       "wrong about loss: checkout lost 3 acknowledged records\n"));
@@ -219,10 +221,10 @@ TEST(the_kind_of_quorum_is_the_recorded_one)
 	struct loaded_run run;
 
 	kept_open(&run, "disk-replaced");
-	ck_assert_ptr_null(run.forecast.forecast.phases[1].no_claim);
+	ck_assert_ptr_null(run.f.forecast->forecast.phases[1].no_claim);
 	loaded_run_close(&run);
 	kept_open(&run, "live-questions-lost-voter");
 	ck_assert_int_eq(run.run.header.topology.quorum, QUORUM_DYNAMIC);
-	ck_assert_ptr_nonnull(run.forecast.forecast.phases[1].no_claim);
+	ck_assert_ptr_nonnull(run.f.forecast->forecast.phases[1].no_claim);
 	loaded_run_close(&run);
 }

@@ -3,8 +3,8 @@
 #include "base/mem.h"
 #include "fake_node.h"
 #include "kafka/protocol/api_key.h"
-#include "model/failures/what_if.h"
 #include "predict/input/live_state.h"
+#include "predict/what_if/what_if_text.h"
 #include "unit.h"
 
 #include <string.h>

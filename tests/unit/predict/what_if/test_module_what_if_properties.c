@@ -1,8 +1,8 @@
 /* From the text of random clusters to the answer: it is that of an oracle, however the text was
  * pasted. Each failure names its seed. */
 #include "base/mem.h"
-#include "model/failures/what_if.h"
 #include "predict/input/tool_output.h"
+#include "predict/what_if/what_if_text.h"
 #include "random_cluster.h"
 #include "unit.h"
 

@@ -2,6 +2,7 @@
 
 #include "predict/check/forecast_check.h"
 #include "runner/analyse/analyse.h"
+#include "runner/analyse/findings/analysis_step.h"
 
 static void expect_busy(void)
 {
@@ -276,7 +277,6 @@ LOOP_TEST(a_slow_handover_or_state_without_waiting_fails, 2)
 
 LOOP_TEST(the_machine_does_not_refute_a_prediction, 2)
 {
-	struct forecast_check check;
 	struct findings f;
 	struct err e = {0};
 
@@ -286,8 +286,7 @@ LOOP_TEST(the_machine_does_not_refute_a_prediction, 2)
 	verdict_load(12000, 13400);
 	fake_finish(&judged_run);
 	ck_assert_int_eq(findings_make(&f, &judged_run.run, &e), 0);
-	forecast_check_make(&check, &f, NULL, 0);
-	ck_assert_int_eq(check.cells[FAULT].agreement, _i ? NO_CLAIM : DIFFERS);
-	forecast_check_release(&check);
+	analysis_steps[STEP_FORECAST].find(&f, nullptr);
+	ck_assert_int_eq(f.forecast->cells[FAULT].agreement, _i ? NO_CLAIM : DIFFERS);
 	findings_release(&f);
 }

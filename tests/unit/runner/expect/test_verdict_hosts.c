@@ -187,7 +187,6 @@ TEST(a_node_is_unknown_while_neither_it_nor_its_host_answers)
 	ck_assert_int_eq(span_at(f, 1, 15000)->state, NODE_UNKNOWN);
 	ck_assert_int_eq(span_at(f, 1, 21000)->state, NODE_STOPPED);
 	ck_assert_int_eq(span_at(f, 2, 15000)->state, NODE_UP); /* it answers */
-	ck_assert(node_state_seen(f, NODE_UNKNOWN));
 	ck_assert(has_note(f, "host b did not answer from +14.00 s to +20.00 s"));
 	ck_assert(has_note(f, "host c did not answer from +14.00 s to the end"));
 }

@@ -36,7 +36,7 @@ TEST(the_setup_says_who_was_where)
 {
 	struct strbuf out = STRBUF_INIT;
 
-	report_markdown(&k.f, &k.v, &(struct run_tables){0}, &out);
+	report_markdown(&k.f, &k.v, &out);
 	ck_assert_msg(strstr(strbuf_text(&out),
 			     " Host a (rack west): kafka1, kafka3. Host b: kafka2.") !=
 			      NULL,

@@ -1,9 +1,9 @@
 /* The program, library and name of a captured client. */
 #include "capture_kit.h"
 
+#include "application/analyse/steps.h"
 #include "application/capture/decoder_parts.h"
 #include "base/mem.h"
-#include "runner/analyse/subjects/application.h"
 
 #define STORY_HAS(part) \
 	ck_assert_msg(strstr(kit_story(), part), "no \"%s\" in:\n%s", part, kit_story())

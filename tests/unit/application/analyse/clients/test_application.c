@@ -1,15 +1,15 @@
 /* What is said about the clients of an application, and what is not said without evidence. */
-#include "application/report/application_story.h"
+#include "application/analyse/steps.h"
 #include "base/mem.h"
 #include "runner/advice/advice.h"
 #include "runner/analyse/common/faults.h"
 #include "runner/analyse/common/records.h"
 #include "runner/analyse/programs/stalls.h"
 #include "runner/analyse/subjects/acceptance.h"
-#include "runner/analyse/subjects/arrivals.h"
 #include "runner/analyse/subjects/subject.h"
 #include "runner/expect/verdict.h"
 #include "runner/report/sections/coverage_story.h"
+#include "runner/report/sections/section_list.h"
 #include "unit.h"
 
 #define AT(s) ((int64_t)((s)*1000) * NS_PER_MS)
@@ -181,7 +181,8 @@ static bool story_has(const char *part)
 	struct strbuf text = STRBUF_INIT;
 	bool has;
 
-	sentences_append_lines(story_application(&f), &text);
+	sentences_append_lines(
+		section_tell(SECTION_APPLICATION, &f, nullptr, nullptr, true), &text);
 	find_coverage(&f);
 	sentences_append_lines(story_coverage(&f, NULL, false), &text);
 	coverage_release(&f);

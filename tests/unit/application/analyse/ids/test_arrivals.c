@@ -1,8 +1,8 @@
 /* The ids of requests at two stages: findings, verdicts and sentences. */
-#include "application/report/arrival_story.h"
 #include "base/mem.h"
 #include "fake_run.h"
 #include "runner/analyse/workloads/availability.h"
+#include "runner/report/sections/section_list.h"
 #include "unit.h"
 
 static struct fake k;
@@ -87,7 +87,8 @@ static void assert_told(const char *words, bool is_there)
 {
 	struct strbuf text = STRBUF_INIT;
 
-	sentences_append_lines(story_arrivals(&k.findings, true), &text);
+	sentences_append_lines(
+		section_tell(SECTION_IDS, &k.findings, nullptr, nullptr, true), &text);
 	ck_assert_msg((strstr(text.buf, words) != NULL) == is_there, "'%s' and: %s",
 		      words, text.buf);
 	strbuf_release(&text);

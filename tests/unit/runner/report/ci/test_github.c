@@ -5,6 +5,7 @@
 #include "cli/output/github.h"
 #include "report_kit.h"
 #include "runner/report/ci/github.h"
+#include "runner/report/ci/summary.h"
 #include "scratch.h"
 #include "unit.h"
 
@@ -140,8 +141,8 @@ static struct loaded_run with_tables(void)
 		.id = 2, .name = b, .process = up, .bytes = -1};
 	for (size_t i = 0; i < 2; i++)
 		tables[i] = (struct description){.nodes = nodes, .n_nodes = 2};
-	run.tables = tables;
-	run.n_tables = 2;
+	k.run.snapshots = tables;
+	k.run.n_snapshots = 2;
 	return run;
 }
 
@@ -160,7 +161,7 @@ TEST(a_summary_that_is_too_long_is_cut_and_says_so)
 	struct loaded_run run = with_tables();
 	struct strbuf whole = STRBUF_INIT;
 
-	github_summary(&run, &whole);
+	report_markdown(&run.f, &run.v, &whole);
 	ck_assert_uint_eq(fences(strbuf_text(&whole)), 6);
 	for (size_t most = 200; most < whole.len; most++) {
 		strbuf_clear(&text);

@@ -6,7 +6,6 @@
 
 static struct report_kit k;
 static struct strbuf text;
-static const struct run_tables none;
 
 static void begin(void)
 {
@@ -27,7 +26,7 @@ static void write_paragraph(const char *title)
 	struct strbuf all = STRBUF_INIT;
 	const char *at;
 
-	report_markdown(&k.f, &k.v, &none, &all);
+	report_markdown(&k.f, &k.v, &all);
 	at = strstr(strbuf_text(&all), title);
 	ck_assert_ptr_nonnull(at);
 	at += strlen(title);
@@ -44,7 +43,7 @@ TEST(verdict_timeline_and_expectations_come_before_the_details)
 					    "<details>",       "**Set-up.**"};
 	const char *at;
 
-	report_markdown(&k.f, &k.v, &none, &text);
+	report_markdown(&k.f, &k.v, &text);
 	at = strchr(strbuf_text(&text), '\n');
 	ck_assert(str_starts(at, parts[0]));
 	for (size_t i = 0; i < ARRAY_LEN(parts); i++) {
@@ -56,14 +55,14 @@ TEST(verdict_timeline_and_expectations_come_before_the_details)
 TEST(a_wait_is_not_shown_as_a_fault)
 {
 	k.f.actions[0].traits |= ACTION_WAITS;
-	report_markdown(&k.f, &k.v, &none, &text);
+	report_markdown(&k.f, &k.v, &text);
 	ck_assert_ptr_null(strstr(strbuf_text(&text), "^ "));
 	ck_assert_ptr_null(strstr(strbuf_text(&text), "took effect"));
 }
 
 TEST(each_phase_is_a_list_of_what_was_seen)
 {
-	report_markdown(&k.f, &k.v, &none, &text);
+	report_markdown(&k.f, &k.v, &text);
 	ck_assert_ptr_nonnull(strstr(
 		strbuf_text(&text),
 		"**2 outage** (+20.0 to +80.0 s)\n\n- kill kafka1 took effect at +20.25 s.\n"
@@ -84,14 +83,14 @@ TEST(what_is_measured_is_not_said_to_be_without)
 {
 	for (size_t w = 0; w < k.f.run->header.plan.n_workloads; w++)
 		k.f.workloads[w].measurable = true;
-	report_markdown(&k.f, &k.v, &none, &text);
+	report_markdown(&k.f, &k.v, &text);
 	ck_assert_ptr_null(strstr(strbuf_text(&text), "not measurable"));
 }
 
 TEST(what_nobody_observed_is_not_answered)
 {
 	k.f.observed = false;
-	report_markdown(&k.f, &k.v, &none, &text);
+	report_markdown(&k.f, &k.v, &text);
 	ck_assert_ptr_null(strstr(strbuf_text(&text), "active controller was"));
 	ck_assert_ptr_null(strstr(strbuf_text(&text), "in sync"));
 	ck_assert_ptr_nonnull(strstr(strbuf_text(&text), "96.73 %"));
@@ -129,7 +128,7 @@ TEST(each_expectation_is_a_row_of_four_cells)
 {
 	size_t rows = 0, bars = 0;
 
-	report_markdown(&k.f, &k.v, &none, &text);
+	report_markdown(&k.f, &k.v, &text);
 	for (const char *at = strstr(strbuf_text(&text), "| verdict | phase");
 	     !str_starts(at, "\n<details>") && *at; at++) {
 		bars += *at == '|' && at[-1] != '\\';
@@ -146,8 +145,8 @@ TEST(the_same_findings_give_the_same_section)
 {
 	struct strbuf again = STRBUF_INIT;
 
-	report_markdown(&k.f, &k.v, &none, &text);
-	report_markdown(&k.f, &k.v, &none, &again);
+	report_markdown(&k.f, &k.v, &text);
+	report_markdown(&k.f, &k.v, &again);
 	ck_assert_str_eq(strbuf_text(&text), strbuf_text(&again));
 	ck_assert_ptr_nonnull(strstr(strbuf_text(&text), "**1 steady**"));
 	strbuf_release(&again);

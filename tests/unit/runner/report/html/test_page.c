@@ -287,8 +287,8 @@ static void with_tables(struct description d[2])
 	d[1] = d[0];
 	d[1].phase = 1;
 	d[1].leader = 2;
-	told.tables = d;
-	told.n_tables = 2;
+	k.run.snapshots = d;
+	k.run.n_snapshots = 2;
 }
 
 /* How often `what` is there. */
