@@ -1,5 +1,5 @@
 /* fit_rate.c - before the first fault: lowers the rate of requests to what the slowest group can process. */
-#include "application/run/run_ids.h"
+#include "application/run/application_run.h"
 
 #include "application/run/reader_pace.h"
 #include "base/mem.h"

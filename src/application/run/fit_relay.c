@@ -1,5 +1,5 @@
 /* fit_relay.c - before the first fault: lowers the rate of requests to what the slowest way into a topic can carry. */
-#include "application/run/run_ids.h"
+#include "application/run/application_run.h"
 
 #include "application/arrival/hop_pace.h"
 #include "base/mem.h"

@@ -1,5 +1,5 @@
 /* invariants.c - runs the commands of the expectations `invariant` whenever the application has drained. */
-#include "application/run/run_ids.h"
+#include "application/run/application_run.h"
 
 #include "base/str.h"
 #include "model/plan/expectation.h"

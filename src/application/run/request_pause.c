@@ -1,5 +1,5 @@
 /* request_pause.c - pauses the requests to the application, and waits until it has done all its work. */
-#include "application/run/run_ids.h"
+#include "application/run/application_run.h"
 
 #include "model/plan/program.h"
 #include "model/run/client_habits.h"

@@ -2,7 +2,7 @@
 #include "runner/run/running.h"
 
 #include "application/arrival/drain.h"
-#include "application/run/run_ids.h"
+#include "application/run/application_run.h"
 #include "base/format.h"
 #include "base/mem.h"
 #include "model/plan/path.h"

@@ -1,5 +1,5 @@
 /* run_path.c - before the first fault: finds the path of each workload's requests, and the role of each stage. */
-#include "application/run/run_ids.h"
+#include "application/run/application_run.h"
 
 #include "application/arrival/path_survey.h"
 #include "application/arrival/stage_roles.h"

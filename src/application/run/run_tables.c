@@ -1,5 +1,5 @@
 /* run_tables.c - records which tables the application has written to, so that a verdict can name those without ids. */
-#include "application/run/run_ids.h"
+#include "application/run/application_run.h"
 
 #include "application/arrival/table_writes.h"
 #include "base/mem.h"

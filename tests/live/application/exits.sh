@@ -1,6 +1,6 @@
 #!/bin/bash
 # Services and a broker that end by themselves: `exited: 0` fails, and every report names them.
-# Covers: src/runner/observe/engine_watch src/application/run/application
+# Covers: src/runner/observe/engine_watch src/application/run/clients
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/bash
 # rehearsal.sh [CASE...] : what `kchaos check` does before its first fault: set-up, a sender, cold starts, the rate.
-# Covers: src/runner/run/user_setup src/application/run/cold_start src/application/run/rehearsal src/application/run/fit_rate src/application/run/reader_pace src/runner/load/drivers/request_pipe
+# Covers: src/runner/run/user_setup src/runner/run/cold_start src/application/run/rehearsal src/application/run/fit_rate src/application/run/reader_pace src/runner/load/drivers/request_pipe
 # shellcheck disable=SC2016,SC2317 # commands are for other shells; cases are called by name
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh

@@ -1,4 +1,4 @@
-/* application.c - what phases and actions need to know about the clients of the user's application. */
+/* clients.c - what phases and actions need to know about the clients of the user's application. */
 #include "application/run/run_capture.h"
 
 #include "base/log.h"
