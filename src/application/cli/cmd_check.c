@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "base/word_list.h"
 #include "cli/arguments/command.h"
+#include "cli/arguments/products.h"
 #include "cli/output/written_scenario.h"
 #include "compose/nodes/load.h"
 #include "model/run/client_habits.h"
@@ -346,7 +347,7 @@ static int check_run_scenario(struct check *c, struct err *e)
 	return command_run(&run, e);
 }
 
-int command_check(const struct cli *cli, struct err *e)
+static int command_check(const struct cli *cli, struct err *e)
 {
 	struct check c = {.cli = cli};
 	char *compose = check_read_options(&c, e) == 0 ? check_find_compose(&c, e) : NULL;
@@ -370,4 +371,9 @@ int command_check(const struct cli *cli, struct err *e)
 	pair_list_release(&c.request.headers);
 	pair_list_release(&c.variables);
 	return rc;
+}
+
+BEFORE_MAIN(command_check_register)
+{
+	cli_provide_command("check", command_check);
 }

@@ -44,12 +44,6 @@ struct connect_watch {
 	struct connector_statuses known;
 };
 
-bool connect_is_watched(const struct plan *plan, const struct node *service)
-{
-	return plan->capture && service->connect_port && !service->left_out &&
-	       !plan_ignores(plan, service->name);
-}
-
 /* ---- requests ---- */
 
 static bool connect_must_end(const void *watch)

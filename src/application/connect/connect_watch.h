@@ -14,9 +14,6 @@
 
 struct connect_watch;
 
-/* Is it a worker whose connectors a run of this plan judges? */
-bool connect_is_watched(const struct plan *plan, const struct node *service);
-
 /* Leaves *out NULL if the project has no such worker. */
 int connect_watch_start(const struct plan *plan, const struct topology *t,
 			const struct clock *clock, struct record *record,

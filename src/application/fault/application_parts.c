@@ -53,6 +53,18 @@ static struct text_list application_names(const struct plan *plan,
 	return names;
 }
 
+void traffic_list_services(const struct live_traffic *traffic, const struct topology *t,
+			   struct ids *out)
+{
+	for (size_t i = 0; i < traffic->n_clients; i++) {
+		const char *name = traffic->clients[i].service;
+		const struct node *n = name ? topology_any_by_name(t, name) : nullptr;
+
+		if (n && is_aux_service(n->id))
+			ids_add_once(out, n->id);
+	}
+}
+
 /* Services that have ended stay down: one that sets something up must not run twice. */
 static int application_list_services(const struct action_ctx *ctx,
 				     const struct action_plan *a,
@@ -60,11 +72,12 @@ static int application_list_services(const struct action_ctx *ctx,
 				     struct text_list *out, struct err *e)
 {
 	struct text_list also = application_names(ctx->plan, a, "also");
+	SCOPED(live_traffic_release)
+	struct live_traffic traffic = action_copy_traffic(ctx);
 	struct ids all = {0};
 	int rc = 0;
 
-	if (ctx->client_services)
-		ctx->client_services(ctx->arg, &all);
+	traffic_list_services(&traffic, ctx->topology, &all);
 	for (size_t i = 0; i < ctx->topology->n_aux_services; i++)
 		if (plan_service(ctx->plan, ctx->topology->aux_services[i].name) ||
 		    text_list_has(&also, ctx->topology->aux_services[i].name))

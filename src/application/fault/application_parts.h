@@ -70,4 +70,8 @@ int application_check_exceptions(struct action_ctx *ctx, const struct action_pla
 int application_has_parts(struct action_ctx *ctx, const struct action_plan *a,
 			  struct err *e);
 
+/* Adds the other services that have one of these clients. */
+void traffic_list_services(const struct live_traffic *traffic, const struct topology *t,
+			   struct ids *out);
+
 #endif

@@ -46,25 +46,27 @@ static struct pace_sample fit_sample(const struct watched *w,
 
 void running_sample_paces(struct running_scenario *r)
 {
+	struct application_run *app = application_of(r);
 	int64_t now_ns = clock_now(&r->clock);
 	struct live_traffic traffic;
 	struct watched *w;
 
-	if (!plan_fits_rate(r->plan) || now_ns < r->paces_seen_ns + PACE_SAMPLE_NS)
+	if (!plan_fits_rate(r->plan) || now_ns < app->paces_seen_ns + PACE_SAMPLE_NS)
 		return;
-	r->paces_seen_ns = now_ns;
+	app->paces_seen_ns = now_ns;
 	w = running_watched(r);
 	traffic = running_copy_traffic(r);
 	for (size_t i = 0; w && i < w->n_groups; i++) {
 		const struct watched_group *g = &w->groups[i];
 
-		if (i == r->n_paces)
-			(void)GROW(r->paces, r->n_paces);
+		if (i == app->n_paces)
+			(void)GROW(app->paces, app->n_paces);
 		if (g->members > 0 &&
-		    !text_list_has(&r->client_waits.unawaited_groups, g->name))
-			reader_pace_add(&r->paces[i], fit_sample(w, &traffic, g, now_ns));
+		    !text_list_has(&app->client_waits.unawaited_groups, g->name))
+			reader_pace_add(&app->paces[i],
+					fit_sample(w, &traffic, g, now_ns));
 		else
-			r->paces[i] = (struct reader_pace){0};
+			app->paces[i] = (struct reader_pace){0};
 	}
 	live_traffic_release(&traffic);
 	watched_free(w);
@@ -90,9 +92,11 @@ static bool pace_may_commit_soon(const struct reader_pace *p)
 static const struct reader_pace *fit_find(const struct running_scenario *r,
 					  pace_test_fn *test)
 {
-	for (size_t i = 0; i < r->n_paces; i++)
-		if (test(&r->paces[i]))
-			return &r->paces[i];
+	struct application_run *app = application_of(r);
+
+	for (size_t i = 0; i < app->n_paces; i++)
+		if (test(&app->paces[i]))
+			return &app->paces[i];
 	return NULL;
 }
 
@@ -114,7 +118,7 @@ static int fit_wait_while(struct running_scenario *r, pace_test_fn *test, int64_
 static char *fit_group_name(struct running_scenario *r, const struct reader_pace *p)
 {
 	struct watched *w = running_watched(r);
-	char *name = watched_shown_name(w->groups[p - r->paces].name);
+	char *name = watched_shown_name(w->groups[p - application_of(r)->paces].name);
 
 	watched_free(w);
 	return name;
@@ -122,6 +126,7 @@ static char *fit_group_name(struct running_scenario *r, const struct reader_pace
 
 static void fit_pause(struct running_scenario *r, const struct reader_pace *behind)
 {
+	struct application_run *app = application_of(r);
 	char *name = fit_group_name(r, behind);
 
 	running_stage(
@@ -129,9 +134,9 @@ static void fit_pause(struct running_scenario *r, const struct reader_pace *behi
 		"group %s is %lld records behind; the requests pause until it has committed them ('--rate' skips this)",
 		name, (long long)behind->last.lag);
 	free(name);
-	for (size_t i = 0; i < r->n_paces; i++)
-		if (pace_is_behind(&r->paces[i]))
-			r->paces[i].paused = r->paces[i].last;
+	for (size_t i = 0; i < app->n_paces; i++)
+		if (pace_is_behind(&app->paces[i]))
+			app->paces[i].paused = app->paces[i].last;
 	for (size_t i = 0; i < r->plan->n_workloads; i++)
 		if (r->plan->workloads[i].fits_rate)
 			load_set_interval(r->load, i, 0);
@@ -165,14 +170,15 @@ static void fit_lower(struct running_scenario *r, struct workload_plan *w,
 
 static void fit_resume(struct running_scenario *r)
 {
-	const struct reader_pace *slowest = r->paces,
+	struct application_run *app = application_of(r);
+	const struct reader_pace *slowest = app->paces,
 				 *behind = fit_find(r, pace_is_behind);
 
-	for (size_t i = 1; i < r->n_paces; i++)
-		if (reader_pace_overload(&r->paces[i]) > reader_pace_overload(slowest))
-			slowest = &r->paces[i];
+	for (size_t i = 1; i < app->n_paces; i++)
+		if (reader_pace_overload(&app->paces[i]) > reader_pace_overload(slowest))
+			slowest = &app->paces[i];
 	running_milestone(r, MARK_RESUMED);
-	r->resumed_ns = clock_now(&r->clock);
+	app->resumed_ns = clock_now(&r->clock);
 	for (size_t i = 0; i < r->plan->n_workloads; i++) {
 		struct workload_plan *w = &r->plan->workloads[i];
 

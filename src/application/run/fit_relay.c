@@ -129,6 +129,7 @@ static int relay_lower_rate(struct running_scenario *r, size_t workload,
 /* Relays are measured first, because a pause for a group hides their pace. Groups are fitted once: their paces know one pause. */
 int running_fit_to_path(struct running_scenario *r, struct err *e)
 {
+	struct application_run *app = application_of(r);
 	size_t n = r->plan->n_workloads;
 	struct relay_look *looks = xcalloc(n + 1, sizeof(*looks));
 	int rc = 0;
@@ -138,13 +139,13 @@ int running_fit_to_path(struct running_scenario *r, struct err *e)
 
 		looks[i] = (struct relay_look){
 			.context = running_stage_context(r, &r->cancel),
-			.since_ns = r->resumed_ns,
+			.since_ns = app->resumed_ns,
 			.every_ns = w->every_ns};
 		if (w->fits_rate && workload_has_ids(w) &&
 		    w->every_ns < RAREST_REQUESTS_NS)
 			rc = relay_look_now(r, i, &looks[i], e);
 	}
-	if (rc == 0 && !r->resumed_ns)
+	if (rc == 0 && !app->resumed_ns)
 		rc = running_fit_rate(r, e);
 	for (size_t i = 0; i < n; i++) {
 		struct relay_look *l = &looks[i];

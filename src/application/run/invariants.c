@@ -12,7 +12,7 @@
 static bool invariant_is_open(const struct running_scenario *r, size_t i)
 {
 	return expect_is(&r->plan->expects[i], EXPECT_IS_INVARIANT) &&
-	       !ids_has(&r->invariants.broken, (int32_t)i);
+	       !ids_has(&application_of(r)->invariants.broken, (int32_t)i);
 }
 
 static bool invariants_are_open(const struct running_scenario *r)
@@ -39,6 +39,7 @@ static int invariant_refuse(const struct expect_plan *x, const struct event *ev,
 
 static int invariant_check(struct running_scenario *r, size_t i, struct err *e)
 {
+	struct application_run *app = application_of(r);
 	int64_t until_ns = clock_now(&r->clock) + INVARIANT_SETTLES_NS;
 	struct event ev;
 	int rc;
@@ -52,10 +53,10 @@ static int invariant_check(struct running_scenario *r, size_t i, struct err *e)
 	}
 	if (rc == 0)
 		running_event(r, &ev);
-	if (rc == 0 && ev.exit_code && !r->invariants.has_baseline) {
+	if (rc == 0 && ev.exit_code && !app->invariants.has_baseline) {
 		rc = invariant_refuse(&r->plan->expects[i], &ev, e);
 	} else if (rc == 0 && ev.exit_code > 0) {
-		ids_add(&r->invariants.broken, (int32_t)i);
+		ids_add(&app->invariants.broken, (int32_t)i);
 		running_stage(r, "the invariant does not hold any more");
 	}
 	event_release(&ev);
@@ -66,7 +67,7 @@ static int invariant_check(struct running_scenario *r, size_t i, struct err *e)
 static int invariants_check_all(struct running_scenario *r, bool is_drained,
 				struct err *e)
 {
-	struct invariant_watch *w = &r->invariants;
+	struct invariant_watch *w = &application_of(r)->invariants;
 	size_t ended = running_count_ended(r);
 
 	if (w->has_baseline && (!is_drained || ended > w->ended_at_baseline)) {
@@ -88,13 +89,13 @@ static bool phase_leaves_clients_served(const struct running_scenario *r, int ph
 {
 	const struct until_plan *u = &r->plan->phases[phase].until;
 
-	return u->kind && !r->has_missed_until &&
-	       (strcmp(u->kind, "clients") == 0 || strcmp(u->kind, "served") == 0);
+	return r->phase_ended_by == FACT_UNTIL &&
+	       (until_is(u, CONDITION_CLIENTS) || until_is(u, CONDITION_SERVED));
 }
 
 int running_check_invariants(struct running_scenario *r, int phase, struct err *e)
 {
-	struct invariant_watch *w = &r->invariants;
+	struct invariant_watch *w = &application_of(r)->invariants;
 	int is_drained;
 
 	w->is_due |= phase != NO_PHASE && r->plan->phases[phase].n_actions;
@@ -116,10 +117,11 @@ int running_check_invariants(struct running_scenario *r, int phase, struct err *
 
 int running_check_last_invariants(struct running_scenario *r, struct err *e)
 {
+	struct application_run *app = application_of(r);
 	int is_drained;
 
-	if (!r->invariants.has_baseline || !r->invariants.is_due || r->is_poisoned ||
-	    !invariants_are_open(r))
+	if (!app->invariants.has_baseline || !app->invariants.is_due ||
+	    app->is_poisoned || !invariants_are_open(r))
 		return 0;
 	is_drained = running_drain(r, DRAIN_FOR_INVARIANT, e);
 	return is_drained < 0 ? -1 : invariants_check_all(r, is_drained, e);

@@ -1,5 +1,5 @@
 /* rehearsal.c - the time in which the application starts, before the first fault. */
-#include "runner/run/running.h"
+#include "application/run/application_run.h"
 
 #include "base/mem.h"
 #include "model/plan/expectation.h"
@@ -11,10 +11,10 @@
 
 static bool rehearsal_is_on(const struct running_scenario *r)
 {
-	int last = plan_start_phase(r->plan);
+	const struct plan *p = r->plan;
 
-	return last >= 0 && r->phase <= last &&
-	       (size_t)last < plan_first_fault_phase(r->plan);
+	return p->tests_application && r->phase <= p->start_phase &&
+	       (size_t)p->start_phase < plan_first_fault_phase(p);
 }
 
 void running_rehearse(struct running_scenario *r)
@@ -94,7 +94,6 @@ static int rehearsal_survey(struct running_scenario *r, struct err *e)
 		for (size_t i = 0; i < n; i++)
 			rehearsal_copy_stages(&r->plan->workloads[i], &given[i]);
 		running_free_writes(r);
-		r->table_writes = NULL;
 		rc = rehearsal_await_restart(r, e) < 0 ? -1 : rehearsal_survey_once(r, e);
 	}
 	for (size_t i = 0; i < n; i++)
@@ -198,13 +197,13 @@ static int rehearsal_check_ids(const struct workload_plan *w, struct err *e)
 	return 0;
 }
 
-static int rehearsal_judge(struct running_scenario *r, enum fact_id why, struct err *e)
+static int rehearsal_judge(struct running_scenario *r, struct err *e)
 {
 	if (load_check_programs(r->load, e) < 0 ||
 	    service_watch_check(&r->services, true, e) < 0 ||
 	    running_check_connectors(r, e) < 0)
 		return -1;
-	if (why != FACT_UNTIL)
+	if (r->phase_ended_by != FACT_UNTIL)
 		return err_set(
 			e, CODE_REHEARSAL_FAILED,
 			"the clients of the application have not started; read %s/logs",
@@ -224,10 +223,9 @@ static int rehearsal_judge(struct running_scenario *r, enum fact_id why, struct 
 	return 0;
 }
 
-int running_end_rehearsal(struct running_scenario *r, enum fact_id why, struct err *e)
+int running_end_rehearsal(struct running_scenario *r, struct err *e)
 {
-	if (r->is_overloaded || r->phase != plan_start_phase(r->plan) ||
-	    !rehearsal_is_on(r))
+	if (r->is_overloaded || !plan_starts_in(r->plan, r->phase) || !rehearsal_is_on(r))
 		return running_find_paths(r, r->phase, e);
 	if (rehearsal_survey(r, e) < 0)
 		return -1;
@@ -235,7 +233,7 @@ int running_end_rehearsal(struct running_scenario *r, enum fact_id why, struct e
 	    plan_counts(r->plan, ANOMALY_LOST) &&
 	    plan_counts(r->plan, ANOMALY_DUPLICATED))
 		rehearsal_tell_scope(r);
-	return r->opts->rehearses && rehearsal_judge(r, why, e) < 0
+	return r->opts->rehearses && rehearsal_judge(r, e) < 0
 		       ? err_wrap(e, "the rehearsal failed")
 		       : 0;
 }

@@ -28,7 +28,7 @@ void running_pause_requests(struct running_scenario *r)
 void running_resume_requests(struct running_scenario *r)
 {
 	running_milestone(r, MARK_UNPAUSED);
-	r->resumed_ns = clock_now(&r->clock);
+	application_of(r)->resumed_ns = clock_now(&r->clock);
 	for (size_t i = 0; i < r->plan->n_workloads; i++)
 		if (workload_asks_application(&r->plan->workloads[i]))
 			load_set_interval(r->load, i, r->plan->workloads[i].every_ns);
@@ -81,7 +81,8 @@ static struct pause_lag pause_measure_lag(struct running_scenario *r, struct str
 
 		if (!n || !watched_group_commits(g) ||
 		    plan_owns_group(r->plan, g->name) ||
-		    text_list_has(&r->client_waits.unawaited_groups, g->name))
+		    text_list_has(&application_of(r)->client_waits.unawaited_groups,
+				  g->name))
 			continue;
 		lag.all += n;
 		lag.committed += g->committed.total;

@@ -1,8 +1,7 @@
 /* run_arrivals.c - after the last phase: looks up the ids of requests at the stages under `arrives`. */
-#include "runner/run/running.h"
+#include "application/run/application_run.h"
 
 #include "application/arrival/drain.h"
-#include "application/run/application_run.h"
 #include "base/format.h"
 #include "base/mem.h"
 #include "model/plan/path.h"
@@ -18,21 +17,6 @@ struct arrival_wait {
 	/* for drain_catch_up(), and its result for all */
 	bool is_thorough, has_caught_up;
 };
-
-struct stage_context running_stage_context(struct running_scenario *r,
-					   const atomic_bool *cancel)
-{
-	return (struct stage_context){r->cluster,
-				      r->topology,
-				      &r->clock,
-				      cancel,
-				      running_watched,
-				      r,
-				      r->plan->watch.all_topics,
-				      r->record,
-				      r->opts->dir,
-				      plan_longest_ns(r->plan)};
-}
 
 static void sent_requests_read_assigned(struct sent_requests *s, const struct timeline *t,
 					const struct workload_plan *w)
@@ -82,6 +66,8 @@ int running_sent_requests(struct running_scenario *r, size_t workload,
 static int arrival_wait_prepare(struct arrival_wait *w, struct running_scenario *r,
 				struct err *e)
 {
+	struct application_run *app = application_of(r);
+
 	for (size_t i = 0; i < r->plan->n_workloads; i++) {
 		const struct workload_plan *plan = &r->plan->workloads[i];
 		struct sent_requests sent;
@@ -91,11 +77,11 @@ static int arrival_wait_prepare(struct arrival_wait *w, struct running_scenario 
 		if (running_sent_requests(r, i, &sent, e) < 0)
 			return -1;
 		w->drains[w->len++] = drain_new(&w->context, plan, sent);
-		if (r->is_poisoned)
+		if (app->is_poisoned)
 			drain_note_poison(w->drains[w->len - 1]);
-		if (r->kept_arrivals)
+		if (app->kept_arrivals)
 			drain_keep_counts(w->drains[w->len - 1],
-					  r->kept_arrivals->drains[w->len - 1]);
+					  app->kept_arrivals->drains[w->len - 1]);
 		if (plan->drain_timeout_ns > w->longest_ns)
 			w->longest_ns = plan->drain_timeout_ns;
 	}
@@ -164,6 +150,8 @@ static void arrival_wait_thread(void *arg)
 static int arrival_wait_run(struct arrival_wait *w, struct running_scenario *r,
 			    struct err *e)
 {
+	struct application_run *app = application_of(r);
+
 	if (running_await_groups(r, e) < 0)
 		return -1;
 	w->quiet_since_ns = r->groups_moved_ns;
@@ -171,8 +159,8 @@ static int arrival_wait_run(struct arrival_wait *w, struct running_scenario *r,
 		      DURATION_TEXT(w->longest_ns));
 	if (arrival_wait_call(w, r, arrival_wait_thread, e) < 0)
 		return -1;
-	for (size_t i = 0; r->saved_arrivals && i < w->len; i++)
-		drain_fall_back(w->drains[i], r->saved_arrivals->drains[i]);
+	for (size_t i = 0; app->saved_arrivals && i < w->len; i++)
+		drain_fall_back(w->drains[i], app->saved_arrivals->drains[i]);
 	return 0;
 }
 
@@ -204,7 +192,7 @@ int running_await_arrivals(struct running_scenario *r, struct err *e)
 	int rc = -1;
 
 	if (!plan_has_ids(r->plan))
-		return running_await_groups(r, e);
+		return 0;
 	w = arrival_wait_new(r, e);
 	if (w && arrival_wait_call(w, r, arrival_read_thread, e) == 0 &&
 	    arrival_wait_run(w, r, e) == 0)
@@ -215,14 +203,15 @@ int running_await_arrivals(struct running_scenario *r, struct err *e)
 
 int running_save_arrivals(struct running_scenario *r, struct err *e)
 {
+	struct application_run *app = application_of(r);
 	int rc;
 
 	if (!plan_has_ids(r->plan))
 		return 0;
-	arrival_wait_free(r->saved_arrivals);
-	r->saved_arrivals = arrival_wait_new(r, e);
-	rc = r->saved_arrivals
-		     ? arrival_wait_call(r->saved_arrivals, r, arrival_read_thread, e)
+	arrival_wait_free(app->saved_arrivals);
+	app->saved_arrivals = arrival_wait_new(r, e);
+	rc = app->saved_arrivals
+		     ? arrival_wait_call(app->saved_arrivals, r, arrival_read_thread, e)
 		     : -1;
 	cluster_set_cancel(r->cluster, &r->cancel);
 	return rc;
@@ -249,6 +238,7 @@ static int arrival_wait_catch_up(struct arrival_wait *w, struct running_scenario
 int running_catch_up_ids(struct running_scenario *r, enum drain_purpose purpose,
 			 struct err *e)
 {
+	struct application_run *app = application_of(r);
 	struct arrival_wait *w = arrival_wait_new(r, e), *old = w;
 	int rc;
 
@@ -259,11 +249,11 @@ int running_catch_up_ids(struct running_scenario *r, enum drain_purpose purpose,
 	if (r->phase != NO_PHASE)
 		cluster_set_cancel(r->cluster, &r->cancel);
 	if (rc >= 0 && purpose == DRAIN_FOR_POISON) {
-		old = r->saved_arrivals;
-		r->saved_arrivals = w;
+		old = app->saved_arrivals;
+		app->saved_arrivals = w;
 	} else if (rc > 0 && purpose == DRAIN_FOR_REPLAY) {
-		old = r->kept_arrivals;
-		r->kept_arrivals = w;
+		old = app->kept_arrivals;
+		app->kept_arrivals = w;
 	}
 	arrival_wait_free(old);
 	return rc;
@@ -271,7 +261,9 @@ int running_catch_up_ids(struct running_scenario *r, enum drain_purpose purpose,
 
 void running_free_arrivals(struct running_scenario *r)
 {
-	arrival_wait_free(r->saved_arrivals);
-	arrival_wait_free(r->kept_arrivals);
-	r->saved_arrivals = r->kept_arrivals = NULL;
+	struct application_run *app = application_of(r);
+
+	arrival_wait_free(app->saved_arrivals);
+	arrival_wait_free(app->kept_arrivals);
+	app->saved_arrivals = app->kept_arrivals = NULL;
 }

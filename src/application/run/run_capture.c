@@ -1,4 +1,5 @@
-#include "application/run/run_capture.h"
+/* run_capture.c - starts and ends the capture of a run. */
+#include "application/run/application_run.h"
 
 #include "application/capture/capture.h"
 #include "application/capture/log_check.h"
@@ -10,7 +11,7 @@
 static int64_t run_capture_time(void *arg, int32_t node, int64_t wall_ns)
 {
 	const struct running_scenario *r = arg;
-	struct engine_watch *engine = atomic_load(&r->capture->engine);
+	struct engine_watch *engine = atomic_load(&application_of(r)->capture.engine);
 
 	return engine ? engine_watch_place(engine, node, wall_ns)
 		      : clock_from_wall(&r->clock, wall_ns);
@@ -23,51 +24,36 @@ static bool run_capture_progress(void *arg, const char *text)
 	return running_may_continue(arg);
 }
 
-static void run_capture_begin(struct running_scenario *r)
-{
-	const struct capture_job job = {.cluster = r->cluster,
-					.clock = &r->clock,
-					.sink = decoder_sink(r->capture->decoder),
-					.time_from_wall = run_capture_time,
-					.arg = r};
-
-	if (r->capture->capture)
-		return;
-	cluster_set_progress(r->cluster, run_capture_progress, r);
-	r->capture->capture = capture_new(&job);
-	cluster_set_progress(r->cluster, NULL, NULL);
-}
-
-void running_start_capture(struct running_scenario *r)
-{
-	if (!r->capture)
-		return;
-	run_capture_begin(r);
-	capture_attach(r->capture->capture, false);
-}
-
 int running_open_capture(struct running_scenario *r, struct err *e)
 {
-	struct decoder *decoder;
+	struct run_capture *c = &application_of(r)->capture;
+	bool captures_own = environment_get("KCHAOS_CAPTURE_OWN") != nullptr;
 
 	if (!r->plan->capture)
 		return 0;
-	decoder = decoder_open(r->record, environment_get("KCHAOS_CAPTURE_OWN") != NULL,
-			       e);
-	if (!decoder)
-		return -1;
-	r->capture = xcalloc(1, sizeof(*r->capture));
-	r->capture->decoder = decoder;
-	return 0;
+	c->decoder = decoder_open(r->record, captures_own, e);
+	return c->decoder ? 0 : -1;
 }
 
-void running_attach_capture(struct running_scenario *r)
+void running_attach_capture(struct running_scenario *r, bool is_last)
 {
-	if (!r->capture)
+	struct run_capture *c = &application_of(r)->capture;
+
+	if (!c->decoder)
 		return;
-	atomic_store(&r->capture->engine, r->engine);
-	run_capture_begin(r);
-	capture_attach(r->capture->capture, true);
+	atomic_store(&c->engine, r->engine);
+	if (!c->capture) {
+		const struct capture_job job = {.cluster = r->cluster,
+						.clock = &r->clock,
+						.sink = decoder_sink(c->decoder),
+						.time_from_wall = run_capture_time,
+						.arg = r};
+
+		cluster_set_progress(r->cluster, run_capture_progress, r);
+		c->capture = capture_new(&job);
+		cluster_set_progress(r->cluster, nullptr, nullptr);
+	}
+	capture_attach(c->capture, is_last);
 }
 
 static void sample_add_sockets(struct socket_sample *sample,
@@ -83,14 +69,14 @@ static void sample_add_sockets(struct socket_sample *sample,
 
 void running_sample_sockets(struct running_scenario *r)
 {
+	struct run_capture *c = &application_of(r)->capture;
 	struct socket_sample sample = {.at_ns = clock_now(&r->clock)};
 	struct os_connection *all = NULL;
 	size_t len = 0;
 
-	if (!r->capture || !r->capture->capture || !r->load ||
-	    sample.at_ns < r->capture->next_sample_ns)
+	if (!c->capture || !r->load || sample.at_ns < c->next_sample_ns)
 		return;
-	r->capture->next_sample_ns = sample.at_ns + SOCKET_SAMPLE_EVERY_NS;
+	c->next_sample_ns = sample.at_ns + SOCKET_SAMPLE_EVERY_NS;
 	for (size_t i = 0; i < r->plan->n_programs; i++) {
 		const char *name = r->plan->programs[i].name;
 		pid_t session = load_program_session(r->load, name);
@@ -103,18 +89,20 @@ void running_sample_sockets(struct running_scenario *r)
 	}
 	sample_add_sockets(&sample, all, len, 0, "");
 	if (sample.len)
-		decoder_add_sockets(r->capture->decoder, sample);
+		decoder_add_sockets(c->decoder, sample);
 	free(all);
 }
 
 void running_end_capture(struct running_scenario *r)
 {
-	if (!r->capture || r->capture->has_ended)
+	struct run_capture *c = &application_of(r)->capture;
+
+	if (!c->decoder || c->has_ended)
 		return;
-	capture_stop(r->capture->capture);
-	r->capture->capture = NULL;
-	r->capture->has_ended = true;
-	decoder_finish(r->capture->decoder, clock_now(&r->clock));
+	capture_stop(c->capture);
+	c->capture = NULL;
+	c->has_ended = true;
+	decoder_finish(c->decoder, clock_now(&r->clock));
 }
 
 static bool run_capture_may_continue(void *arg)
@@ -124,6 +112,7 @@ static bool run_capture_may_continue(void *arg)
 
 int running_check_captured(struct running_scenario *r, struct err *e)
 {
+	struct run_capture *c = &application_of(r)->capture;
 	const struct log_check_job job = {
 		.cluster = r->topology,
 		.clock = &r->clock,
@@ -132,18 +121,8 @@ int running_check_captured(struct running_scenario *r, struct err *e)
 		.may_continue = run_capture_may_continue,
 		.arg = r};
 
-	if (!r->capture || !log_check_is_needed(r->capture->decoder))
+	if (!c->decoder || !log_check_is_needed(c->decoder))
 		return 0;
 	running_stage(r, "verifying the records of captured clients");
-	return running_reason(r, log_check_run(r->capture->decoder, &job, e), e);
-}
-
-void running_free_capture(struct running_scenario *r)
-{
-	if (!r->capture)
-		return;
-	running_end_capture(r);
-	decoder_free(r->capture->decoder);
-	free(r->capture);
-	r->capture = NULL;
+	return running_reason(r, log_check_run(c->decoder, &job, e), e);
 }

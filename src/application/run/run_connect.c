@@ -1,5 +1,5 @@
 /* run_connect.c - what a run waits for in a project with Kafka Connect. */
-#include "runner/run/running.h"
+#include "application/run/application_run.h"
 
 #include "application/connect/connect_watch.h"
 
@@ -15,7 +15,7 @@ static const struct node *running_starting_worker(struct running_scenario *r)
 		struct node_state s;
 
 		if (connect_is_watched(r->plan, n) &&
-		    !connect_watch_has_reached(r->connect, n) &&
+		    !connect_watch_has_reached(application_of(r)->connect, n) &&
 		    !running_service_keeps_ending(r, n) &&
 		    cluster_inspect(r->cluster, n, &s, &ignored) == 0 &&
 		    s.state == PROCESS_RUNNING)
@@ -26,13 +26,14 @@ static const struct node *running_starting_worker(struct running_scenario *r)
 
 int running_await_connect(struct running_scenario *r, struct err *e)
 {
+	struct application_run *app = application_of(r);
 	int64_t until_ns = clock_now(&r->clock) + WORKER_STARTS_NS;
 	const struct node *told = NULL;
 
-	if (connect_watch_start(r->plan, r->topology, &r->clock, r->record, &r->connect,
+	if (connect_watch_start(r->plan, r->topology, &r->clock, r->record, &app->connect,
 				e) < 0)
 		return -1;
-	while (r->connect && clock_now(&r->clock) < until_ns) {
+	while (app->connect && clock_now(&r->clock) < until_ns) {
 		const struct node *n;
 
 		running_restart_services(r, false);
@@ -52,7 +53,7 @@ int running_await_connect(struct running_scenario *r, struct err *e)
 
 bool running_connectors_have_started(struct running_scenario *r, struct strbuf *seen)
 {
-	if (!connect_watch_find(r->connect, CONNECTOR_UNASSIGNED, seen))
+	if (!connect_watch_find(application_of(r)->connect, CONNECTOR_UNASSIGNED, seen))
 		return true;
 	strbuf_addstr(seen, " is starting");
 	return false;
@@ -63,7 +64,7 @@ int running_check_connectors(struct running_scenario *r, struct err *e)
 	struct strbuf which = STRBUF_INIT;
 	int rc = 0;
 
-	if (connect_watch_find(r->connect, CONNECTOR_FAILED, &which))
+	if (connect_watch_find(application_of(r)->connect, CONNECTOR_FAILED, &which))
 		rc = err_set(e, CODE_REHEARSAL_FAILED,
 			     "%s has failed; correct its configuration",
 			     strbuf_text(&which));

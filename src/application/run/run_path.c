@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "model/plan/path.h"
 #include "model/plan/program.h"
+#include "application/fault/application_parts.h"
 
 struct path_search {
 	struct stage_context context;
@@ -78,9 +79,10 @@ static void path_search_ignore_tools(struct path_search *s, struct running_scena
 /* Only clients of Kafka and the service of the URL count, so that a pool or proxy is not taken for the writer of a table. */
 static void path_search_name_writers(struct path_search *s, struct running_scenario *r)
 {
+	SCOPED(live_traffic_release) struct live_traffic traffic = running_copy_traffic(r);
 	struct ids services = {0};
 
-	running_client_services(r, &services);
+	traffic_list_services(&traffic, r->topology, &services);
 	if (s->entry)
 		ids_add_once(&services, s->entry->id);
 	for (size_t i = 0; s->plan->databases.len && i < r->topology->n_aux_services;
@@ -139,7 +141,7 @@ static int path_search_find(struct path_search *s, struct running_scenario *r,
 
 static bool plan_finds_paths_after(const struct plan *p, int phase)
 {
-	return phase >= 0 && phase == plan_start_phase(p) && plan_has_ids(p);
+	return plan_starts_in(p, phase) && plan_has_ids(p);
 }
 
 static const struct node *path_find_entry(const struct running_scenario *r,

@@ -21,7 +21,7 @@ static void writes_listing_thread(void *arg)
 	for (size_t i = 0; i < c.topology->n_aux_services && !atomic_load(&l->cancel);
 	     i++) {
 		const char *service = c.topology->aux_services[i].name;
-		struct table_writes *w = &l->run->table_writes[i];
+		struct table_writes *w = &application_of(l->run)->table_writes[i];
 		struct text_list now = {0};
 
 		if (!plan_has_table_in(l->run->plan, service) ||
@@ -40,20 +40,23 @@ int running_save_writes(struct running_scenario *r, const struct phase_plan *bef
 {
 	struct writes_listing l = {.run = r, .before = before};
 
-	return r->table_writes ? running_call(r, writes_listing_thread, &l, &l.cancel, e)
-			       : 0;
+	return application_of(r)->table_writes
+		       ? running_call(r, writes_listing_thread, &l, &l.cancel, e)
+		       : 0;
 }
 
 int running_list_writes(struct running_scenario *r, struct err *e)
 {
-	if (r->table_writes || !plan_has_table_in(r->plan, NULL))
+	struct application_run *app = application_of(r);
+
+	if (app->table_writes || !plan_has_table_in(r->plan, NULL))
 		return 0;
-	r->table_writes = xcalloc(r->topology->n_aux_services + 1,
-				  sizeof(*r->table_writes));
+	app->table_writes = xcalloc(r->topology->n_aux_services + 1,
+				    sizeof(*app->table_writes));
 	if (running_save_writes(r, NULL, e) < 0)
 		return -1;
 	for (size_t i = 0; i < r->topology->n_aux_services; i++)
-		table_writes_begin(&r->table_writes[i]);
+		table_writes_begin(&app->table_writes[i]);
 	return 0;
 }
 
@@ -79,19 +82,23 @@ static void writes_note_changes(struct running_scenario *r, const char *service,
 
 int running_note_writes(struct running_scenario *r, struct err *e)
 {
+	struct application_run *app = application_of(r);
+
 	if (running_save_writes(r, NULL, e) < 0)
 		return -1;
-	for (size_t i = 0; r->table_writes && i < r->topology->n_aux_services; i++)
+	for (size_t i = 0; app->table_writes && i < r->topology->n_aux_services; i++)
 		writes_note_changes(r, r->topology->aux_services[i].name,
-				    &r->table_writes[i]);
+				    &app->table_writes[i]);
 	running_free_writes(r);
 	return 0;
 }
 
 void running_free_writes(struct running_scenario *r)
 {
-	for (size_t i = 0; r->table_writes && i < r->topology->n_aux_services; i++)
-		table_writes_release(&r->table_writes[i]);
-	free(r->table_writes);
-	r->table_writes = NULL;
+	struct application_run *app = application_of(r);
+
+	for (size_t i = 0; app->table_writes && i < r->topology->n_aux_services; i++)
+		table_writes_release(&app->table_writes[i]);
+	free(app->table_writes);
+	app->table_writes = NULL;
 }

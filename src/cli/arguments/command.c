@@ -2,33 +2,37 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "cli/arguments/products.h"
 
 #define LATEST_RUN "Without RUN, it reads the latest run in runs/."
 
-const struct command commands[] = {
+struct cli_products cli_products;
+
+/* A row without a function belongs to another product. */
+struct command commands[] = {
 	{"run", "SCENARIO", "run a scenario and print the verdict", 1, 1, command_run,
 	 COMMANDS_MAIN,
 	 "SCENARIO is a file or a name; `kchaos run` alone lists the names. You can repeat --program. With -o FILE.md, .pdf or .docx, that file gets the write-up."},
 	{"check", "[FOLDER|FILE] [-- COMMAND]",
-	 "find lost and duplicated records when Kafka fails", 0, SIZE_MAX, command_check,
+	 "find lost and duplicated records when Kafka fails", 0, SIZE_MAX, nullptr,
 	 COMMANDS_MAIN,
 	 "It starts the project (default: this folder) and COMMAND, injects faults for minutes, and saves kchaos-check.yaml. Without a Compose file, COMMAND gets a cluster at localhost:9092. Commands, headers and places can repeat."},
 	{"hunt", "[SCENARIO]", "search for faults that do harm, and shrink them", 0, 1,
 	 command_hunt, COMMANDS_EXPERIMENTS,
 	 "It keeps the cluster, the workloads and the expectations about safety. Without SCENARIO it tests Kafka's own promises. A failure is saved as NAME-found.yaml."},
 	{"watch", "SERVERS [-- COMMAND]", "measure any cluster during a maintenance", 1,
-	 SIZE_MAX, command_watch, COMMANDS_MAIN,
+	 SIZE_MAX, nullptr, COMMANDS_MAIN,
 	 "It judges partitions, commits, connections, quorum and a topic of its own while COMMAND runs, or for --for, or until Ctrl-C. It needs no Docker, and leaves its scenario in kchaos-watch.yaml."},
 	{"init", "[DIR]", "create a scenario from a template", 0, 1, command_init,
 	 COMMANDS_MAIN, "It also writes a Compose file if there is none."},
 	{"validate", "FILE...", "check scenario files; does not require Docker", 1,
 	 SIZE_MAX, command_validate, COMMANDS_EXPERIMENTS,
 	 "It takes all options of `run`, and starts nothing."},
-	{"plan", "SCENARIO|RUN", "predict the outages of a scenario", 1, 1, command_plan,
+	{"plan", "SCENARIO|RUN", "predict the outages of a scenario", 1, 1, nullptr,
 	 COMMANDS_PREDICTIONS,
 	 "For a run, it compares the prediction with what was observed."},
 	{"sweep", "[COMPOSE...]", "compare clusters under the usual failures", 0,
-	 SIZE_MAX, command_sweep, COMMANDS_PREDICTIONS,
+	 SIZE_MAX, nullptr, COMMANDS_PREDICTIONS,
 	 "It predicts the outages; with --run it measures them."},
 	{"analyse", "[RUN]", "repeat the analysis of a finished run", 0, 1,
 	 command_analyse, COMMANDS_RESULTS, LATEST_RUN},
@@ -65,7 +69,7 @@ const struct command commands[] = {
 	{"describe", "[PROJECT|RUN]", "print or draw topics, quorum and nodes", 0, 1,
 	 command_describe, COMMANDS_CLUSTER, NULL},
 	{"what-if", "[CLUSTER]", "tell whether it is safe to stop or restart nodes", 0, 1,
-	 command_what_if, COMMANDS_PREDICTIONS,
+	 nullptr, COMMANDS_PREDICTIONS,
 	 "It reads a running cluster, or the saved output of Kafka's tools, and changes nothing."},
 	{"logs", "[RUN] [SOURCE...]", "print the logs of a run or running node", 0,
 	 SIZE_MAX, command_logs, COMMANDS_CLUSTER, NULL},
@@ -75,6 +79,14 @@ const struct command commands[] = {
 	 command_down, COMMANDS_CLUSTER, NULL},
 	{0},
 };
+
+void cli_provide_command(const char *name,
+			 int (*run)(const struct cli *cli, struct err *e))
+{
+	for (struct command *c = commands; c->name; c++)
+		if (strcmp(c->name, name) == 0)
+			c->run = run;
+}
 
 static size_t find_option(const char *name, size_t len)
 {

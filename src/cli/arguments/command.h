@@ -229,7 +229,7 @@ struct command {
 	const char *details; /* sentences for its own help; or NULL */
 };
 
-extern const struct command commands[]; /* ends with a NULL name */
+extern struct command commands[]; /* ends with a NULL name */
 
 /* NULL: there is none of this name. */
 const struct command *cli_find_command(const char *name);
@@ -271,9 +271,7 @@ void cli_help_briefly(FILE *out);
 bool cli_help_missing_argument(const struct cli *cli);
 
 int command_run(const struct cli *cli, struct err *e);
-int command_watch(const struct cli *cli, struct err *e);
 int command_hunt(const struct cli *cli, struct err *e);
-int command_check(const struct cli *cli, struct err *e);
 int command_validate(const struct cli *cli, struct err *e);
 int command_report(const struct cli *cli, struct err *e);
 int command_history(const struct cli *cli, struct err *e);
@@ -294,8 +292,5 @@ int command_doctor(const struct cli *cli, struct err *e);
 int command_completion(const struct cli *cli, struct err *e);
 int command_manual(const struct cli *cli, struct err *e);
 int command_heal(const struct cli *cli, struct err *e);
-int command_plan(const struct cli *cli, struct err *e);
-int command_sweep(const struct cli *cli, struct err *e);
-int command_what_if(const struct cli *cli, struct err *e);
 
 #endif

@@ -5,9 +5,9 @@
 #include "base/format.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "cli/arguments/products.h"
 #include "cli/open/hosts.h"
 #include "cli/open/project.h"
-#include "external/cli/external.h"
 #include "runner/cluster/cluster.h"
 #include "runner/cluster/project.h"
 #include "runner/fault/heal.h"
@@ -255,6 +255,6 @@ int command_heal(const struct cli *cli, struct err *e)
 
 	if (!project_is_external(name))
 		return cmd_heal_containers(cli, e);
-	return external_heal(name, cli->count[OPTION_QUIET] ? NULL : cmd_heal_print_step,
-			     NULL, e);
+	return cli_products.heal_external(
+		name, cli->count[OPTION_QUIET] ? NULL : cmd_heal_print_step, NULL, e);
 }

@@ -2,8 +2,6 @@
 
 #include <unistd.h>
 
-#include "application/cli/check_project.h"
-#include "application/cli/check_text.h"
 #include "base/file.h"
 #include "base/log.h"
 #include "base/mem.h"
@@ -12,12 +10,12 @@
 #include "base/shipped.h"
 #include "base/str.h"
 #include "base/yaml/quote.h"
+#include "cli/arguments/products.h"
 #include "cli/open/open.h"
 #include "cli/open/project_folder.h"
 #include "cli/output/written_scenario.h"
 #include "compose/build.h"
 #include "compose/nodes/load.h"
-#include "runner/scenario/body_file.h"
 #include "runner/scenario/texts.h"
 
 enum { JOB_FILE_MAX = 256 * 1024 };
@@ -53,21 +51,18 @@ int init_ci_refuse_options(const struct cli *cli, struct err *e)
 int init_ci_read_project(struct init_ci *out, const struct cli *cli, const char *dir,
 			 const char *compose, int nodes, struct err *e)
 {
-	const struct text_list no_programs = {0};
-	struct check_project project = {0};
+	bool has_errors = false;
 
 	*out = (struct init_ci){.cli = cli, .dir = dir};
 	if (compose) {
 		out->compose = path_join(dir, compose);
-		check_project_read(&project, cli, out->compose, &no_programs);
-		out->nodes = project.first_broker && !cli->count[OPTION_NODES] ? 0
-									       : nodes;
-		out->job.is_check = project.has_application &&
-				    nodes == REPLACE_USUAL_NODES;
-		check_project_release(&project);
+		has_errors = !cli_products.read_ci_project(out);
+		if (!out->runs_as_it_is || cli->count[OPTION_NODES])
+			out->nodes = nodes;
+		out->job.is_check = out->has_application && nodes == REPLACE_USUAL_NODES;
 	}
 	out->root = project_root(dir, out->compose);
-	if (out->job.is_check || (compose && !project.is_read))
+	if (out->job.is_check || has_errors)
 		return 0;
 	return ci_refuse_any(
 		cli, ci_check_options,
@@ -107,7 +102,7 @@ static char *ci_path(const struct init_ci *ci, const char *path, struct err *e)
 	return NULL;
 }
 
-static int ci_read_header(const char *header, struct pair_list *out, struct err *e)
+int ci_read_header(const char *header, struct pair_list *out, struct err *e)
 {
 	size_t len = strcspn(header, ":");
 	const char *value = header + len + strspn(header + len, ": ");
@@ -217,38 +212,6 @@ static int ci_add_options(struct init_ci *ci, struct err *e)
 }
 
 /* ---- would it run in a checkout? ---- */
-
-/* The scenario of `kchaos check`, as far as these options can make it invalid. */
-static int ci_check_text(const struct init_ci *ci, struct strbuf *out, struct err *e)
-{
-	const struct cli *cli = ci->cli;
-	char *method = check_capitals(cli->value[OPTION_METHOD]), *body = NULL;
-	struct check_request r = {.nodes = ci->nodes,
-				  .url = cli->value[OPTION_URL],
-				  .topic = cli->value[OPTION_TOPIC],
-				  .method = method,
-				  .key = cli->value[OPTION_KEY],
-				  .body = cli->value[OPTION_BODY],
-				  .arrives = cli->arrives};
-	int rc = 0;
-
-	*GROW(r.compose.items, r.compose.len) = path_from_folder(ci->dir, ci->compose);
-	for (size_t i = 0; i < cli->more_compose.len; i++)
-		*GROW(r.compose.items, r.compose.len) = path_from_folder(
-			ci->dir, cli->more_compose.items[i]);
-	for (size_t i = 0; rc == 0 && i < cli->headers.len; i++)
-		rc = ci_read_header(cli->headers.items[i], &r.headers, e);
-	if (rc == 0 && r.body && *r.body == '@') {
-		r.body = body = body_file_read(r.body + 1, e);
-		rc = body ? 0 : err_wrap(e, "option '--body'");
-	}
-	if (rc == 0)
-		rc = check_text_write(&r, out, e);
-	text_list_release(&r.compose);
-	pair_list_release(&r.headers);
-	FREE_TEXTS(method, body);
-	return rc;
-}
 
 /* A job may get it from another checkout, so this is no error. */
 static void ci_warn_if_outside(const struct init_ci *ci, const struct service *s,
@@ -428,7 +391,7 @@ int init_ci_write_jobs(struct init_ci *ci, const char *scenario, const char *tex
 	job->path = ci_path(ci, job->is_check ? ci->compose : scenario, e);
 	rc = job->path ? ci_add_options(ci, e) : -1;
 	if (rc == 0 && job->is_check)
-		rc = ci_check_text(ci, &check, e);
+		rc = cli_products.write_ci_check(ci, &check, e);
 	if (rc == 0 && job->is_check) {
 		written_scenario_refer(&check, &variables);
 		written_scenario_export(&variables);

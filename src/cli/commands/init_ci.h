@@ -18,6 +18,8 @@ struct init_ci {
 	char *compose;
 	/* in the place of its Kafka; 0: it runs as it is */
 	int nodes;
+	/* It has a service that may be an application; it has brokers enough. */
+	bool has_application, runs_as_it_is;
 	bool has_dotenv;
 	/* the GitHub job has a placeholder for the repository of kchaos */
 	bool lacks_repository;
@@ -36,6 +38,9 @@ int init_ci_read_project(struct init_ci *out, const struct cli *cli, const char 
 /* Appends the texts of the jobs. `scenario` is the path that `text` will be written to. */
 int init_ci_write_jobs(struct init_ci *ci, const char *scenario, const char *text,
 		       struct strbuf *github, struct strbuf *gitlab, struct err *e);
+
+/* Adds a value of --header. */
+int ci_read_header(const char *header, struct pair_list *out, struct err *e);
 
 /* What the jobs test, and what they need. */
 void init_ci_print(const struct init_ci *ci);

@@ -162,7 +162,7 @@ static void explain_phase_length(const struct phase_plan *p, struct strbuf *out)
 {
 	const struct until_plan *u = &p->until;
 
-	if (u->kind && strcmp(u->kind, "served") == 0)
+	if (until_is(u, CONDITION_SERVED))
 		strbuf_addf(out, "until %s %s available again, at most %s", u->want,
 			    strcmp(u->want, "all") == 0 ? "clients are" : "is",
 			    DURATION_TEXT(u->timeout_ns));
@@ -195,10 +195,9 @@ static void explain_phase(const struct plan_printer *t, size_t i)
 	explain_phase_length(p, &how_long);
 	strbuf_addch(t->out, '\n');
 	explain_print(t, 0, "%zu. \"%s\", %s%s", i + 1, p->name, strbuf_text(&how_long),
-		      p->n_actions ? ":"
-		      : p->until.kind && strcmp(p->until.kind, "written") == 0
-			      ? ": the load test runs"
-			      : ": nothing is done");
+		      p->n_actions                             ? ":"
+		      : until_is(&p->until, CONDITION_WRITTEN) ? ": the load test runs"
+							       : ": nothing is done");
 	strbuf_release(&how_long);
 	if (p->about && *p->about)
 		explain_print(t, 2, "%s", p->about);

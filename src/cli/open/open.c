@@ -16,7 +16,6 @@
 #include "compose/nodes/load.h"
 #include "compose/nodes/translate.h"
 #include "compose/variable_names.h"
-#include "external/cli/external.h"
 #include "model/plan/expectation.h"
 #include "model/plan/survival.h"
 #include "runner/load/load.h"

@@ -2,10 +2,50 @@
 #include "cli/open/running_cluster.h"
 
 #include "base/mem.h"
+#include "cli/arguments/products.h"
 #include "cli/open/fitted_scenario.h"
 #include "cli/open/hosts.h"
 #include "cli/open/plan_options.h"
-#include "external/cli/external.h"
+
+struct scenario_source external_source(const struct cli *cli, struct scenario_source src)
+{
+	src.sets = &cli->sets;
+	src.cluster = cli->value[OPTION_CLUSTER];
+	src.cluster_prefix = src.cluster && src.path && scenario_is_shipped(src.path)
+				     ? "kchaos-"
+				     : NULL;
+	return src;
+}
+
+int external_apply_options(const struct cli *cli, struct plan *plan, struct err *e)
+{
+	static const enum option of_containers[] = {
+		OPTION_KEEP,          OPTION_PROJECT,      OPTION_PROFILE,
+		OPTION_IMAGE,         OPTION_HOSTS,        OPTION_CAPTURE,
+		OPTION_NODES,         OPTION_KAFKA,        OPTION_DATA,
+		OPTION_STEP,          OPTION_CREATE_TOPIC, OPTION_IN_PLACE,
+		OPTION_ALLOW_OUTSIDE, OPTION_BLOCK_OUTSIDE};
+
+	for (size_t i = 0; i < ARRAY_LEN(of_containers); i++)
+		if (cli->count[of_containers[i]])
+			return err_set(
+				e, CODE_OPTIONS_TOGETHER,
+				"'--%s' is for a cluster of containers, not for one with 'bootstrap': omit it",
+				cli_options[of_containers[i]].name);
+	cli_save_options(cli, plan);
+	return cli_apply_client_config(cli, plan, e);
+}
+
+struct credentials_place external_credentials_place(const struct cli *cli,
+						    const struct plan *plan)
+{
+	if (cli->value[OPTION_CLIENT_CONFIG] || !plan->client.dir)
+		return (struct credentials_place){
+			.properties = cli->value[OPTION_CLIENT_CONFIG]};
+	return (struct credentials_place){.yaml = cli->value[OPTION_CLUSTER]
+							  ? cli->value[OPTION_CLUSTER]
+							  : plan->file};
+}
 
 /* The scenario's Compose file is not read: whatever the cluster was started from, it is there. */
 static int load_adopted(const struct cli *cli, struct scenario *s, const char *path,
@@ -122,15 +162,15 @@ int open_external(struct opened *o, const struct cli *cli, struct scenario *s,
 	bool has_failed;
 	char *path;
 
-	o->cluster = external_open(&s->plan.external, &s->plan.client, e);
+	o->cluster = cli_products.open_external(&s->plan.external, &s->plan.client, e);
 	if (!o->cluster)
 		return -1;
 	t = cluster_topology(o->cluster);
 	path = xstrdup(s->plan.file);
 	has_failed = scenario_fit_adopted(cli, s, path, t, e) < 0 ||
 		     scenario_check_adopted(s, path, t, e) < 0 ||
-		     external_confirm(cli, &s->plan, t, e) < 0 ||
-		     external_choose_topics(o->cluster, &s->plan, e) < 0;
+		     cli_products.confirm_external(cli, &s->plan, t, e) < 0 ||
+cli_products.choose_external_topics(o->cluster, &s->plan, e) < 0;
 	scenario_allow_distance(s, t);
 	free(path);
 	return has_failed ? -1 : 0;

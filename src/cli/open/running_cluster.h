@@ -19,4 +19,11 @@ int scenario_apply_unattached(const struct cli *cli, struct scenario_source src,
 int open_external(struct opened *o, const struct cli *cli, struct scenario *s,
 		  struct err *e);
 
+/* Applies --cluster and --set. The names in shipped scenarios get a prefix, because the cluster may have a topic `payments`. */
+struct scenario_source external_source(const struct cli *cli, struct scenario_source src);
+/* Refuses the options for containers, and applies the others. */
+int external_apply_options(const struct cli *cli, struct plan *plan, struct err *e);
+struct credentials_place external_credentials_place(const struct cli *cli,
+						    const struct plan *plan);
+
 #endif

@@ -103,9 +103,7 @@ static double progress_written(const struct run_status *s)
 {
 	const struct until_plan *until = &s->plan->phases[s->phase].until;
 
-	for (size_t i = 0;
-	     until->kind && strcmp(until->kind, "written") == 0 && i < s->n_workloads;
-	     i++)
+	for (size_t i = 0; until_is(until, CONDITION_WRITTEN) && i < s->n_workloads; i++)
 		if (strcmp(until->want, s->workloads[i].name) == 0 &&
 		    s->plan->workloads[i].records > 0)
 			return (double)(s->workloads[i].good + s->workloads[i].bad) /

@@ -3,9 +3,9 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "cli/arguments/products.h"
 #include "cli/open/hosts.h"
 #include "cli/open/project.h"
-#include "external/cli/external.h"
 #include "runner/cluster/cluster.h"
 #include "runner/cluster/project.h"
 #include "runner/fault/heal.h"
@@ -299,7 +299,7 @@ static void recovery_lock_cluster(struct crash_recovery *r)
 
 static int recovery_heal_external(struct crash_recovery *r, struct err *e)
 {
-	return external_heal(r->w->project, recovery_log_progress, r, e);
+	return cli_products.heal_external(r->w->project, recovery_log_progress, r, e);
 }
 
 static void recovery_finish_external(struct crash_recovery *r)

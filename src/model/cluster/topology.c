@@ -3,6 +3,7 @@
 #include "base/crc32c.h"
 #include "base/ids.h"
 #include "base/mem.h"
+#include "base/str.h"
 #include "base/strbuf.h"
 #include "model/cluster/address_book.h"
 
@@ -326,4 +327,9 @@ void topology_add_brokers(struct topology *t, struct address_book *book,
 	}
 	ids_release(&all);
 	topology_sort(t);
+}
+
+bool project_is_external(const char *project)
+{
+	return project && str_starts(project, EXTERNAL_PREFIX);
 }

@@ -103,6 +103,10 @@ struct topology {
 	struct text_list observed_topics;
 };
 
+/* Before Kafka's cluster id in the project of an external cluster. No Compose project has a dot in its name. */
+#define EXTERNAL_PREFIX "kafka."
+bool project_is_external(const char *project);
+
 static inline bool topology_is_external(const struct topology *t)
 {
 	return t->servers != NULL;

@@ -4,8 +4,7 @@
 #include "base/mem.h"
 #include "base/rng.h"
 #include "base/str.h"
-
-#define CONDITION_POLL_NS (50 * NS_PER_MS)
+#include "model/plan/condition.h"
 
 static int64_t schedule_now(const struct action_schedule *s)
 {
@@ -42,20 +41,24 @@ struct awaited_condition {
 	const int32_t *restarted, *next;
 };
 
-/* The key that is no duration. `until: {isr: full}` gives the parameter "until:isr". */
-static struct awaited_condition schedule_condition(const struct action_plan *a,
-						   const char *prefix)
+/* `until: {isr: full}` gives the parameter "until:isr". */
+static struct awaited_condition schedule_condition(const struct action_plan *a)
 {
 	for (size_t i = 0; i < a->params.len; i++) {
 		const struct param *p = &a->params.item[i];
-		const char *key = str_starts(p->name, prefix) ? p->name + strlen(prefix)
-							      : NULL;
+		const char *key = p->name;
 
-		if (key && strcmp(key, "for") != 0 && strcmp(key, "at") != 0 &&
-		    strcmp(key, "timeout") != 0)
+		if (str_starts(key, "until:"))
+			key += strlen("until:");
+		if (condition_named(key) != CONDITION_NONE)
 			return (struct awaited_condition){.kind = key, .want = p->text};
 	}
-	return (struct awaited_condition){0};
+	return (struct awaited_condition){};
+}
+
+const char *schedule_awaited(const struct action_plan *a)
+{
+	return schedule_condition(a).kind;
 }
 
 static bool schedule_holds(const struct action_schedule *s, struct awaited_condition c,
@@ -77,7 +80,7 @@ static int schedule_await(const struct action_schedule *s, struct awaited_condit
 		if (schedule_now(s) >= until_ns)
 			return err_set(e, CODE_IN_VAIN, "timed out after %s: %s",
 				       DURATION_TEXT(limit_ns), strbuf_text(seen));
-		if (schedule_sleep(s, schedule_now(s) + CONDITION_POLL_NS, e) < 0)
+		if (schedule_sleep(s, schedule_now(s) + condition_look_ns(c.kind), e) < 0)
 			return -1;
 	}
 	return 0;
@@ -86,7 +89,7 @@ static int schedule_await(const struct action_schedule *s, struct awaited_condit
 int schedule_wait(struct action_schedule *s, const struct action_plan *a,
 		  struct strbuf *seen, struct err *e)
 {
-	struct awaited_condition c = schedule_condition(a, "");
+	struct awaited_condition c = schedule_condition(a);
 
 	return c.kind ? schedule_await(s, c, action_num(a, "timeout"), seen, e)
 		      : schedule_sleep(s, schedule_now(s) + action_num(a, "for"), e);
@@ -126,7 +129,7 @@ static int64_t round_times_due(struct round_times *t, size_t n)
 static int schedule_await_round(const struct action_schedule *s, struct round_times *t,
 				struct strbuf *seen, struct err *e)
 {
-	struct awaited_condition until = schedule_condition(t->plan, "until:");
+	struct awaited_condition until = schedule_condition(t->plan);
 	int64_t due_ns = round_times_due(t, s->rounds),
 		times = action_num(t->plan, "times");
 	int64_t limit_ns = action_num(t->plan, "until:timeout");

@@ -18,7 +18,7 @@
 struct schedule_ops {
 	int64_t (*now)(void *arg);
 	int (*sleep_until)(void *arg, int64_t at_ns, struct err *e);
-	/* Does a condition of selector/condition.h hold? Appends its state to `seen`. */
+	/* Does a condition of condition.h hold? Appends its state to `seen`. */
 	bool (*holds)(void *arg, const char *kind, const char *want, struct strbuf *seen);
 	/* Runs an inner action to its end. 1: it has failed. -1: nothing more can be run. */
 	int (*run)(void *arg, const struct action_plan *a, struct err *e);
@@ -55,6 +55,9 @@ int schedule_crash_loop(struct action_schedule *s, const struct action_plan *a,
 /* Puts `nodes` into the order of their restarts. */
 int schedule_rolling_restart(struct action_schedule *s, const struct action_plan *a,
 			     struct ids *nodes, struct err *e);
+
+/* The key of the condition that `wait` or `repeat` waits for; NULL: none. */
+const char *schedule_awaited(const struct action_plan *a);
 
 /* The number of nodes that a storm may have under fault at the same time. 0: any number. */
 size_t schedule_storm_limit(const struct action_plan *a, const struct topology *t);

@@ -275,7 +275,7 @@ static bool phase_only_prepares(const struct phase_plan *ph)
 /* A scenario that does not wait for its application before the first fault is held up only for tables, whose role is open. */
 bool plan_decides_roles_after(const struct plan *p, int phase)
 {
-	int start = plan_start_phase(p);
+	int start = p->tests_application ? p->start_phase : -1;
 
 	for (int i = 0; i <= start; i++)
 		if (!phase_only_prepares(&p->phases[i]))

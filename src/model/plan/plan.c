@@ -1,9 +1,11 @@
 #include "model/plan/plan.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 #include "base/word_list.h"
 #include "model/plan/action.h"
 #include "model/plan/path.h"
+#include "model/cluster/topology.h"
 
 #include <strings.h>
 
@@ -429,16 +431,34 @@ const struct action_plan *plan_action(const struct plan *p, int phase, int actio
 								   : NULL;
 }
 
-int plan_start_phase(const struct plan *p)
+const char *plan_first_url(const struct plan *p)
 {
-	for (size_t i = 0; i < p->n_phases; i++) {
+	for (size_t i = 0; i < p->n_workloads; i++)
+		if (workload_operation(&p->workloads[i]) == OPERATION_HTTP)
+			return p->workloads[i].target;
+	return nullptr;
+}
+
+void plan_find_start(struct plan *p)
+{
+	for (size_t i = 0; i < p->n_phases && !p->tests_application; i++) {
 		const struct until_plan *u = &p->phases[i].until;
 
-		if (u->kind && u->want && strcmp(u->kind, "clients") == 0 &&
-		    strcmp(u->want, "started") == 0)
-			return (int)i;
+		if (until_is(u, CONDITION_CLIENTS) && str_is(u->want, "started")) {
+			p->tests_application = true;
+			p->start_phase = (int)i;
+		}
 	}
-	return -1;
+}
+
+bool plan_starts_in(const struct plan *p, int phase)
+{
+	return p->tests_application && phase == p->start_phase;
+}
+
+bool until_is(const struct until_plan *until, enum condition c)
+{
+	return condition_named(until->kind) == c;
 }
 
 bool plan_ignores(const struct plan *p, const char *service)
@@ -448,7 +468,7 @@ bool plan_ignores(const struct plan *p, const char *service)
 
 bool until_is_assumed(const struct until_plan *until)
 {
-	return until->kind && strcmp(until->kind, "clients") != 0;
+	return until->kind && !until_is(until, CONDITION_CLIENTS);
 }
 
 bool plan_writes_to(const struct plan *p, const char *topic)
@@ -474,4 +494,10 @@ const struct action_plan *plan_first_action(const struct plan *p,
 					return &a->inner[m];
 		}
 	return NULL;
+}
+
+bool connect_is_watched(const struct plan *plan, const struct node *service)
+{
+	return plan->capture && service->connect_port && !service->left_out &&
+	       !plan_ignores(plan, service->name);
 }

@@ -17,6 +17,7 @@
 #include "model/cluster/replacement.h"
 #include "model/kafka/client_config.h"
 #include "model/kafka/operation.h"
+#include "model/plan/condition.h"
 
 struct topic_plan {
 	char *name;
@@ -286,7 +287,7 @@ struct watch_plan {
 
 /* The condition that ends a phase. */
 struct until_plan {
-	char *kind; /* "isr", "quorum", "nodes", "written"; NULL: the phase lasts for_ns */
+	char *kind; /* a key of condition.h; NULL: the phase lasts for_ns */
 	/* "full", "present", "up"; for "written" and "served": the workload */
 	char *want;
 	int64_t timeout_ns;
@@ -403,6 +404,9 @@ struct plan {
 	/* values for variables of the Compose file; they override the environment */
 	struct params variables;
 	uint64_t seed;
+	/* It tests an application, which has started at the end of that phase. Both follow from the phases. */
+	bool tests_application;
+	int start_phase;
 	bool capture; /* the traffic between clients and brokers is observed */
 	/* `delivery: at-least-once`: ids that a reader has processed again are no duplicates */
 	bool allows_redelivery;
@@ -528,8 +532,12 @@ bool plan_first_fault_follows(const struct plan *p, int phase);
 /* The same, and nothing was started until then, so that only the load can explain an outage. After `start-client`, for
  * example, a rebalance can. */
 bool plan_is_baseline(const struct plan *p, int phase);
-/* The first phase that lasts until `clients: started`; -1: none. */
-int plan_start_phase(const struct plan *p);
+/* Of its requests; or NULL. */
+const char *plan_first_url(const struct plan *p);
+/* When the phases are read: a plan tests an application if one of them lasts until `clients: started`. */
+void plan_find_start(struct plan *p);
+/* Is this the phase in which its application starts? */
+bool plan_starts_in(const struct plan *p, int phase);
 /* Is the service under `ignore`? Takes NULL. */
 bool plan_ignores(const struct plan *p, const char *service);
 /* An action of a phase, by its index. NULL: none; actions within other actions have higher
@@ -542,5 +550,10 @@ size_t plan_topic_index(const struct plan *p, const char *name); /* n_topics: un
 
 /* Do later phases assume that it was met? Whether an application's clients come back is a result instead. */
 bool until_is_assumed(const struct until_plan *until);
+bool until_is(const struct until_plan *until, enum condition c);
+
+struct node;
+/* Is this service a worker of Kafka Connect whose connectors the run follows? */
+bool connect_is_watched(const struct plan *plan, const struct node *service);
 
 #endif

@@ -294,8 +294,3 @@ struct topic_plan *plan_canary(const struct plan *p)
 			return &p->topics[i];
 	return NULL;
 }
-
-bool health_is_condition(const char *kind)
-{
-	return kind && (strcmp(kind, HEALTHY) == 0 || strcmp(kind, "restarted") == 0);
-}

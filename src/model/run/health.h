@@ -138,7 +138,5 @@ bool plan_only_watches(const struct plan *p);
 char *plan_commit_group(const struct plan *p);
 /* The first topic with `canary: true`; or NULL. */
 struct topic_plan *plan_canary(const struct plan *p);
-/* Is it a kind of `until` that needs the health? Takes NULL. */
-bool health_is_condition(const char *kind);
 
 #endif

@@ -350,11 +350,6 @@ char *watched_shown_name(const char *name)
 
 /* ---- conditions ---- */
 
-bool watched_is_condition(const char *kind)
-{
-	return strcmp(kind, "traffic") == 0 || strcmp(kind, "caught_up") == 0;
-}
-
 static int64_t watched_written(const struct watched *w, const char *topic)
 {
 	const struct watched_topic *t = watched_topic(w, topic);
@@ -422,9 +417,8 @@ bool watched_holds(const char *kind, const char *want, const struct watched *the
 
 bool plan_needs_traffic(const struct plan *p, int phase)
 {
-	const char *kind = p->phases[phase].until.kind;
-
-	return kind && strcmp(kind, "traffic") == 0 && plan_first_fault_follows(p, phase);
+	return until_is(&p->phases[phase].until, CONDITION_TRAFFIC) &&
+	       plan_first_fault_follows(p, phase);
 }
 
 bool plan_watches(const struct plan *p)

@@ -122,7 +122,6 @@ char *watched_shown_name(const char *name);
 
 /* The conditions `traffic` and `caught_up`, for a wait that began with the state `then`. Appends
  * what is missing to `seen` (or NULL). */
-bool watched_is_condition(const char *kind);
 bool watched_holds(const char *kind, const char *want, const struct watched *then,
 		   const struct watched *now, struct strbuf *seen);
 

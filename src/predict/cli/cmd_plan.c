@@ -1,6 +1,7 @@
 /* cmd_plan.c - `kchaos plan`: what a scenario will do to its cluster, or for a finished run, whether the forecast was right. */
 #include "base/clock.h"
 #include "cli/arguments/command.h"
+#include "cli/arguments/products.h"
 #include "cli/open/open.h"
 #include "cli/output/console.h"
 #include "compose/compose.h"
@@ -124,8 +125,13 @@ static int plan_run(const struct cli *cli, struct err *e)
 	return 0;
 }
 
-int command_plan(const struct cli *cli, struct err *e)
+static int command_plan(const struct cli *cli, struct err *e)
 {
 	return folder_kind_of(cli->args[0]) == FOLDER_OTHER ? plan_scenario(cli, e)
 							    : plan_run(cli, e);
+}
+
+BEFORE_MAIN(command_plan_register)
+{
+	cli_provide_command("plan", command_plan);
 }

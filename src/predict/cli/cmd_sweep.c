@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "cli/arguments/command.h"
+#include "cli/arguments/products.h"
 #include "cli/open/open.h"
 #include "cli/open/replace_option.h"
 #include "compose/nodes/compose_settings.h"
@@ -134,7 +135,7 @@ static void sweep_print(const struct cli *cli, const struct sweep_table *t)
 	cli_print(&out);
 }
 
-int command_sweep(const struct cli *cli, struct err *e)
+static int command_sweep(const struct cli *cli, struct err *e)
 {
 	const char *const *names = cli->n_args ? cli->args : usual_clusters;
 	struct sweep_table t = {.n = cli->n_args ? cli->n_args
@@ -163,4 +164,9 @@ int command_sweep(const struct cli *cli, struct err *e)
 	free(runs.composes);
 	free(t.clusters);
 	return rc;
+}
+
+BEFORE_MAIN(command_sweep_register)
+{
+	cli_provide_command("sweep", command_sweep);
 }

@@ -2,6 +2,7 @@
  * restarted. Nothing is changed. */
 #include "base/mem.h"
 #include "base/str.h"
+#include "cli/arguments/products.h"
 #include "cli/output/output_file.h"
 #include "model/failures/node_names.h"
 #include "predict/cli/what_if_source.h"
@@ -233,7 +234,7 @@ static int what_if_reply(struct what_if_query *q, struct err *e)
 	return safety_exit_codes[q->answer.safety];
 }
 
-int command_what_if(const struct cli *cli, struct err *e)
+static int command_what_if(const struct cli *cli, struct err *e)
 {
 	struct what_if_query q = {.cli = cli};
 	struct clock clock;
@@ -252,4 +253,9 @@ int command_what_if(const struct cli *cli, struct err *e)
 		rc = what_if_reply(&q, e);
 	what_if_query_release(&q);
 	return rc;
+}
+
+BEFORE_MAIN(command_what_if_register)
+{
+	cli_provide_command("what-if", command_what_if);
 }

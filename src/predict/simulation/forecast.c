@@ -13,11 +13,6 @@
 /* `until: {written: ...}` depends on the machine, and `traffic` and `caught_up` on the application. */
 #define UNKNOWN_LENGTH_NS (20 * NS_PER_S)
 
-static bool until_has_no_rule(const struct until_plan *u)
-{
-	return strcmp(u->kind, "written") == 0 || watched_is_condition(u->kind);
-}
-
 /* ---- one simulation ---- */
 
 struct played_phase {
@@ -67,7 +62,7 @@ static void play_planned(struct simulation *s, const struct phase_plan *p,
 	}
 	if (p->settles)
 		begin_ns = s->now_ns;
-	if (until_has_no_rule(u)) {
+	if (!sim_has_rule_for(u->kind)) {
 		sim_run_until(s, begin_ns + UNKNOWN_LENGTH_NS);
 		return;
 	}
@@ -157,7 +152,7 @@ static int64_t play_seen(struct simulation *s, const struct seen_phase *p,
 			label_seen_action(s, p, p->actions[i].plan);
 		play_seen_action(s, &p->actions[i], begin_ns, end_ns);
 	}
-	if (u->kind && !until_has_no_rule(u))
+	if (u->kind && sim_has_rule_for(u->kind))
 		return play_seen_condition(s, u, end_ns);
 	sim_run_until(s, end_ns);
 	return NEVER;

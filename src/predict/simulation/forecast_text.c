@@ -144,7 +144,7 @@ static void phase_text(const struct forecast *f, size_t phase, const size_t *wor
 	const char *until = f->in.plan->phases[phase].until.kind;
 	char length[32];
 
-	if (until && (p->no_claim || watched_is_condition(until)))
+	if (until && (p->no_claim || condition_is_told_by(until, TOLD_BY_OFFSETS)))
 		(void)snprintf(length, sizeof(length), "no claim");
 	else if (most - least < NS_PER_S)
 		(void)snprintf(length, sizeof(length), "%.0f s", ns_to_s(most));

@@ -90,10 +90,19 @@ static bool sim_clients_are_served(const struct simulation *s, const char *want)
 	return true;
 }
 
+bool sim_has_rule_for(const char *kind)
+{
+	enum condition c = condition_named(kind);
+
+	return c != CONDITION_WRITTEN && c != CONDITION_REASSIGNMENTS &&
+	       !condition_is_told_by(kind, TOLD_BY_OFFSETS);
+}
+
 bool sim_condition(const struct simulation *s, const char *kind, const char *want)
 {
-	return strcmp(kind, "served") == 0 ? sim_clients_are_served(s, want)
-					   : sim_cluster_holds(s, kind, want);
+	if (condition_named(kind) == CONDITION_SERVED)
+		return sim_clients_are_served(s, want);
+	return sim_cluster_holds(s, kind, want);
 }
 
 static bool sim_has_settled(const struct simulation *s, const struct phase_plan *phase)
@@ -194,7 +203,12 @@ static int sim_chain_sleep_until(void *arg, int64_t at_ns, UNUSED struct err *e)
 static bool sim_chain_holds(void *arg, const char *kind, const char *want,
 			    UNUSED struct strbuf *seen)
 {
-	return sim_condition(((struct sim_chain *)arg)->s, kind, want);
+	struct simulation *s = ((struct sim_chain *)arg)->s;
+
+	if (sim_has_rule_for(kind))
+		return sim_condition(s, kind, want);
+	sim_give_up(s, "a wait for '%s'", kind);
+	return true;
 }
 
 static int sim_chain_run(void *arg, const struct action_plan *a, struct err *e)

@@ -236,6 +236,8 @@ void sim_unconfigure(struct simulation *s, size_t number);
 /* Plays an action on the nodes that it selects now, and returns when the next one may begin. */
 void sim_play_action(struct simulation *s, const struct action_plan *a);
 bool sim_condition(const struct simulation *s, const char *kind, const char *want);
+/* False: it depends on the machine or the application. */
+bool sim_has_rule_for(const char *kind);
 /* After the actions of a phase with `settle`; it includes the time of `for`. */
 void sim_settle(struct simulation *s, const struct phase_plan *phase);
 

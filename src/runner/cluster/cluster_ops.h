@@ -66,6 +66,11 @@ struct cluster_ops {
 	typeof(cluster_files) *files;
 	typeof(cluster_watch) *watch;
 	typeof(cluster_data_owner) *data_owner;
+	/* May the run delete a topic or group that it is going to create? It must not exist. */
+	int (*check_access)(struct cluster *c, bool is_group, const char *name,
+			    struct err *e);
+	/* Of an external cluster: fails if its address leads to another one by now. */
+	int (*check_identity)(struct cluster *c, struct err *e);
 };
 
 /* First member of each make. */

@@ -171,7 +171,7 @@ static void count_add_users(struct count_observed *all, const struct evaluation 
 
 	/* In a scenario that does not wait for the application's start, this is only a warning. */
 	if (kind == DAMAGE_LOST && a && a->buffered.en && !count_workload(j) &&
-	    plan_start_phase(j->plan) >= 0)
+	    j->plan->tests_application)
 		all->caveat = caveat_new(CODE_ACCEPTED_UNSEEN, a->buffered);
 	all->value = findings_total(j->f, kind, count_workload(j));
 	for (struct subject s = {0}; subject_next(j->f, &s);) {

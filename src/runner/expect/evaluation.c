@@ -142,7 +142,7 @@ void evaluation_add_count(struct evaluation *j, uint64_t n, struct message obser
 static bool plan_judges_wait(const struct plan *plan, const struct until_plan *until)
 {
 	return plan_counts(plan, ANOMALY_NO_RECOVERY) &&
-	       strcmp(until->kind, "clients") == 0;
+	       until_is(until, CONDITION_CLIENTS);
 }
 
 struct caveat *evaluation_until_caveat(const struct findings *f, size_t phase)

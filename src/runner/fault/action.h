@@ -91,8 +91,9 @@ struct action_ctx {
 	int (*change_clients)(void *arg, const struct client_change *change,
 			      struct strbuf *done, int64_t *at_ns, struct err *e);
 	int (*running_members)(void *arg, const char *workload); /* of a group */
-	/* Appends the other services that the capture has seen as clients. NULL: there is none. */
-	void (*client_services)(void *arg, struct ids *out);
+	/* Does a condition hold that the load or the offsets tell? It counts from the first look. NULL: there is no load. */
+	bool (*load_holds)(void *arg, const char *kind, const char *want, bool is_first,
+			   struct strbuf *seen);
 	/* The clients that the capture has seen; the action releases them. NULL: there is none. */
 	struct live_traffic (*copy_traffic)(void *arg);
 	/* Records a line of the output of a service's second instance; `text` NULL: its end. NULL: it is dropped. */

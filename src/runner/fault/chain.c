@@ -146,12 +146,19 @@ static struct condition_world chain_world(const struct chain *s, struct view *vi
 static bool chain_holds(void *arg, const char *kind, const char *want,
 			struct strbuf *seen)
 {
-	struct view view = {0};
-	struct condition_world w = chain_world(arg, &view);
-	bool holds = condition_holds(kind, want, &w, seen);
+	struct chain *s = arg;
+	bool is_first = !s->has_looked;
 
-	view_release(&view);
-	return holds;
+	s->has_looked = true;
+	if (condition_is_told_by(kind, TOLD_BY_CONTROLLER))
+		return condition_reassignments_are_done(s->ctx->cluster, seen);
+	if (!condition_is_told_by(kind, TOLD_BY_VIEW))
+		return s->ctx->load_holds(s->ctx->arg, kind, want, is_first, seen);
+
+	SCOPED(view_release) struct view view = {};
+	struct condition_world w = chain_world(s, &view);
+
+	return condition_holds(kind, want, &w, seen);
 }
 
 static bool chain_is_back(void *arg, int32_t node, struct strbuf *seen)
@@ -231,6 +238,15 @@ int chain_end(const struct chain *s, struct err *e)
 
 int chain_possible(struct action_ctx *ctx, const struct action_plan *a, struct err *e)
 {
+	const char *kind = schedule_awaited(a);
+	bool needs_load = condition_is_told_by(kind, TOLD_BY_LOAD) ||
+			  condition_is_told_by(kind, TOLD_BY_OFFSETS);
+
+	if (needs_load && !ctx->load_holds)
+		return err_set(
+			e, CODE_NESTING,
+			"only a run has the clients to wait for '%s'; put this action into a scenario",
+			kind);
 	for (size_t i = 0; i < a->n_inner; i++) {
 		if (action_possible(ctx, &a->inner[i], e) < 0)
 			return err_wrap(e, "'%s' in '%s'", a->inner[i].kind, a->kind);

@@ -31,6 +31,7 @@ struct chain {
 	struct err first; /* first error of an inner action */
 	struct chain_effect *effects;
 	size_t n_effects;
+	bool has_looked; /* at its condition */
 };
 
 /* For a schedule without inner actions. */
@@ -42,7 +43,7 @@ int chain_end(const struct chain *s, struct err *e);
 
 void chain_release(struct chain *s);
 
-/* For action_row.possible: is each of the inner actions possible? */
+/* For action_row.possible: are its condition and each of the inner actions possible? */
 int chain_possible(struct action_ctx *ctx, const struct action_plan *a, struct err *e);
 
 #endif

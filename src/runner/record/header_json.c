@@ -580,6 +580,7 @@ static int read_header(struct run_header *h, json_t *root, struct err *e)
 		if (strcmp(params_text(&h->environment, "quorum", ""),
 			   quorum_kind_name(k)) == 0)
 			h->topology.quorum = k;
+	plan_find_start(&h->plan);
 	return header_check_plan(&h->plan, e);
 }
 

@@ -2,8 +2,6 @@
  * end. */
 #include "base/log.h"
 #include "base/mem.h"
-#include "external/cluster/access.h"
-#include "external/cluster/saved.h"
 #include "runner/admin/new_topics.h"
 #include "runner/cluster/cluster_ops.h"
 #include "runner/cluster/project.h"
@@ -18,9 +16,6 @@ int running_adopt(struct running_scenario *r, struct err *e)
 	const struct topology *t = r->topology;
 	const char *beside = params_text(&r->header.environment, "companions", NULL);
 
-	if (topology_is_external(t) &&
-	    external_save(t, &r->plan->external, r->opts->credentials, e) < 0)
-		return -1;
 	watchdog_adopted(r->opts->watchdog);
 	running_cluster_starting(r);
 	r->was_adopted = true;
@@ -71,6 +66,7 @@ static int adopt_check_name(struct running_scenario *r, const struct created_res
 
 static int adopt_write_undo(struct running_scenario *r, struct err *e)
 {
+	const struct cluster_ops *ops = r->cluster->ops;
 	struct created_resources made = {0};
 	bool has_offsets = true;
 	int rc = 0;
@@ -81,11 +77,9 @@ static int adopt_write_undo(struct running_scenario *r, struct err *e)
 	if (rc == 0 && made.len > 0 && made.items[0].is_group)
 		rc = admin_has_topic(r->cluster, "__consumer_offsets", TOPICS_NS,
 				     &has_offsets, e);
-	for (size_t i = 0; rc == 0 && topology_is_external(r->topology) && i < made.len;
-	     i++)
-		rc = made.items[i].is_group
-			     ? access_check_group(r->cluster, made.items[i].name, e)
-			     : access_check_topic(r->cluster, made.items[i].name, e);
+	for (size_t i = 0; rc == 0 && ops->check_access && i < made.len; i++)
+		rc = ops->check_access(r->cluster, made.items[i].is_group,
+				       made.items[i].name, e);
 	for (size_t i = 0; rc == 0 && i < made.len; i++)
 		if (journal_add_undo(r->journal,
 				     made.items[i].is_group ? UNDO_GROUP : UNDO_TOPIC,
@@ -156,7 +150,7 @@ static int adopt_prepare_external(struct running_scenario *r, struct err *e)
 	if (r->ending == ENDING_BROKEN || atomic_load(&r->signals.must_finish))
 		r->cluster->deletion_ns = 4 * NS_PER_S;
 	/* A tunnel or a name may lead to another cluster by now, with topics of the same names. */
-	return external_check_identity(r->topology, e);
+	return r->cluster->ops->check_identity(r->cluster, e);
 }
 
 int running_restore_adopted(struct running_scenario *r, struct err *e)

@@ -1,9 +1,11 @@
 /* cold_start.c - starts services again that ended because Kafka, a topic or a table was not there yet. */
 #include "runner/run/running.h"
 
+#include "base/http_target.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/secret.h"
+#include "runner/load/drivers/request_service.h"
 
 #define COLD_LOOK_NS (500 * NS_PER_MS)
 /* Each attempt waits this much longer than the one before. */
@@ -28,7 +30,7 @@ void running_allow_restarts(struct running_scenario *r)
 	const struct topology *t = r->topology;
 
 	if (cluster_is_adopted(r->cluster) ||
-	    (plan_start_phase(r->plan) < 0 && !r->plan->n_setup))
+	    (!r->plan->tests_application && !r->plan->n_setup))
 		return;
 	if (!r->cold_starts)
 		r->cold_starts = xcalloc(t->n_aux_services + 1, sizeof(*r->cold_starts));
@@ -56,7 +58,7 @@ static void cold_start_give_up(struct running_scenario *r, const struct node *n)
 
 static bool cold_start_has_worked(struct running_scenario *r, const struct node *n)
 {
-	struct live_traffic t = running_copy_traffic(r);
+	struct live_traffic t = parts_traffic(r);
 	bool has = false;
 
 	for (size_t i = 0; i < t.n_clients; i++) {
@@ -183,4 +185,23 @@ const char *running_restarting_service(const struct running_scenario *r)
 			return n->name;
 	}
 	return NULL;
+}
+
+bool running_awaits_port(const struct running_scenario *r)
+{
+	const char *url = plan_first_url(r->plan);
+	struct http_target to;
+	const struct node *n;
+	char *origin;
+	bool listens;
+
+	if (!url || http_target_parse(url, &to))
+		return false;
+	n = topology_any_by_name(r->topology, to.host);
+	if (n && running_service_keeps_ending(r, n))
+		return false;
+	origin = request_origin(r->topology, url);
+	listens = origin && request_origin_listens(origin);
+	free(origin);
+	return !listens;
 }

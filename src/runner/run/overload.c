@@ -66,8 +66,7 @@ int running_await_settling(struct running_scenario *r, struct err *e)
 	settling_begin(&s, r->plan, clock_now(&r->clock));
 	while (rc == 0 && state == SETTLING) {
 		rc = running_wait_until(r, clock_now(&r->clock) + POLL_NS, e);
-		running_note_clients(r);
-		running_rehearse(r);
+		(void)parts_look(r, &(struct run_wait){});
 		running_count_workloads(r, clock_now(&r->clock));
 		state = settling_update(&s, r->workloads, clock_now(&r->clock));
 	}

@@ -16,18 +16,11 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
-#include "external/run/run_health.h"
-#include "model/run/health.h"
-#include "model/run/watched.h"
 #include "runner/fault/known_faults.h"
+#include "model/run/health.h"
 
 /* A greater delay of an action is noted. */
 #define LATE_NS (100 * NS_PER_MS)
-
-#define ANSWERS_NS (1500 * NS_PER_MS)
-
-/* What a condition gets after SIGTERM. Kubernetes kills after 30 s. */
-#define FINISH_NS (3 * NS_PER_S)
 
 struct action_task {
 	struct action_ctx ctx;
@@ -137,9 +130,8 @@ static void action_task_init(struct action_task *t, struct running_scenario *r, 
 				     .add_load = phase_add_load,
 				     .change_clients = phase_change_clients,
 				     .running_members = phase_running_members,
-				     .client_services = running_client_services,
-				     .copy_traffic = running_copy_traffic,
-				     .log_second_instance = running_log_second_instance};
+				     .load_holds = running_load_holds,
+				     .copy_traffic = parts_traffic};
 }
 
 /* From such a phase on, the run only watches, so that a signal need not discard the verdict. */
@@ -161,46 +153,21 @@ static void previous_action_update(struct previous_action *p, const struct actio
 	ids_copy(&p->nodes, &t->result.nodes);
 }
 
-/* The phase gets its whole time afterwards. 1: all work is done. */
-static int phase_drain_before(struct running_scenario *r, const struct action_plan *a,
-			      struct err *e)
-{
-	bool replays = action_traits(a->kind) & ACTION_REPLAYS;
-	int64_t from_ns = clock_now(&r->clock);
-	int is_drained;
-
-	running_stage(r, "the requests pause until the application has done its work");
-	running_pause_requests(r);
-	is_drained = running_drain(r, replays ? DRAIN_FOR_REPLAY : DRAIN_FOR_POISON, e);
-	r->phase_begin_ns += clock_now(&r->clock) - from_ns;
-	return is_drained;
-}
-
 /* -1 only if the run must stop; a failed action is in the record, and makes the phase inconclusive. */
 static int phase_run_action(struct running_scenario *r, int phase, int action,
 			    struct previous_action *previous, struct err *e)
 {
 	atomic_bool *cancel = phase_may_finish(r) ? &r->signals.must_finish : &r->cancel;
-	unsigned traits = action_traits(r->plan->phases[phase].actions[action].kind);
-	bool pauses = traits & ACTION_REPLAYS ||
-		      (traits & ACTION_POISONS && plan_start_phase(r->plan) >= 0);
 	struct action_task t;
-	int rc = 0;
+	int rc;
 
 	action_task_init(&t, r, phase, action);
 	t.ctx.cancel = cancel;
 	t.ctx.previous = t.plan->n_inner ? NULL : previous;
-	running_note_action(r, t.plan);
-	if (pauses || traits & ACTION_POISONS)
-		rc = pauses ? phase_drain_before(r, t.plan, e)
-			    : running_save_arrivals(r, e);
-	if (rc < 0)
+	if (parts_before_action(r, t.plan, &t.ctx, e) < 0)
 		return -1;
-	t.ctx.is_drained = rc > 0;
-	r->is_poisoned |= (traits & ACTION_POISONS) != 0;
 	rc = running_call(r, phase_action_thread, &t, cancel, e);
-	if (pauses)
-		running_resume_requests(r);
+	parts_after_action(r, t.plan);
 	if (t.rc < 0 && !r->is_cut_short)
 		log_warning(CODE_ACTION_FAILED, "run",
 			    "action '%s': %s; the run cannot pass", t.plan->kind,
@@ -210,120 +177,6 @@ static int phase_run_action(struct running_scenario *r, int phase, int action,
 	previous_action_update(previous, &t);
 	action_result_release(&t.result);
 	return rc;
-}
-
-static bool until_holds(struct running_scenario *r, const struct until_plan *u,
-			int64_t since_ns, struct strbuf *seen)
-{
-	if (health_is_condition(u->kind))
-		return running_health_holds(r, u, since_ns, seen);
-	if (strcmp(u->kind, "written") == 0) /* no state of the cluster */
-		return load_written(r->load, u->want, seen);
-	if (strcmp(u->kind, "served") == 0)
-		return load_served(r->load, u->want, seen);
-	if (strcmp(u->kind, "clients") == 0)
-		return strcmp(u->want, "started") == 0
-			       ? running_clients_have_started(r, seen)
-			       : running_clients_are_served(r, seen);
-	if (watched_is_condition(u->kind))
-		return running_traffic_holds(r, u->kind, u->want, seen);
-	return running_holds(r, u->kind, u->want, seen);
-}
-
-static bool phase_is_ended_by_signal(const struct running_scenario *r)
-{
-	return atomic_load(&r->signals.has_ended_phase) ||
-	       atomic_load(&r->signals.must_finish);
-}
-
-static int phase_wait_time(struct running_scenario *r, int64_t end_ns, struct err *e)
-{
-	const int64_t step_ns = 200 * NS_PER_MS;
-
-	while ((atomic_load(&r->signals.may_end_phase) ||
-		atomic_load(&r->signals.may_finish)) &&
-	       !phase_is_ended_by_signal(r) && clock_now(&r->clock) + step_ns < end_ns)
-		if (running_wait_until(r, clock_now(&r->clock) + step_ns, e) < 0)
-			return -1;
-	return phase_is_ended_by_signal(r) ? 0 : running_wait_until(r, end_ns, e);
-}
-
-static void phase_note_timeout(struct running_scenario *r, const struct phase_plan *ph,
-			       const char *seen)
-{
-	log_warning(CODE_PHASE_IN_VAIN, "run",
-		    "phase '%s': the condition was not met within %g s: %s", ph->name,
-		    ns_to_s(ph->until.timeout_ns), seen);
-	running_note_timeout(r);
-	if (until_is_assumed(&ph->until)) {
-		deviation_note(&r->deviation, "wait");
-		r->has_timed_out = true;
-	}
-}
-
-static int phase_wait_condition(struct running_scenario *r, const struct phase_plan *ph,
-				int64_t deadline, enum fact_id *why, struct err *e)
-{
-	int64_t since_ns = clock_now(&r->clock);
-	struct strbuf seen = STRBUF_INIT;
-	int rc = 0;
-
-	*why = FACT_UNTIL;
-	while (rc == 0 && *why == FACT_UNTIL &&
-	       !until_holds(r, &ph->until, since_ns, &seen)) {
-		int64_t now_ns = clock_now(&r->clock);
-
-		if (now_ns >= deadline) {
-			*why = FACT_TIMEOUT;
-			phase_note_timeout(r, ph, strbuf_text(&seen));
-		} else if (running_health_gives_up(r, &ph->until, since_ns)) {
-			*why = FACT_GIVEN_UP;
-		} else if (atomic_load(&r->signals.must_finish) &&
-			   now_ns - since_ns > FINISH_NS) {
-			*why = FACT_CUT_SHORT;
-		} else {
-			running_rehearse(r);
-			running_tell_wait(r, strbuf_text(&seen), deadline);
-			rc = running_wait_until(r, now_ns + 50 * NS_PER_MS, e);
-		}
-		strbuf_clear(&seen);
-	}
-	strbuf_release(&seen);
-	return rc;
-}
-
-/* Waits for the phase's end: its time, or its condition. *why: how it ended. */
-static int phase_wait_end(struct running_scenario *r, const struct phase_plan *ph,
-			  enum fact_id *why, struct err *e)
-{
-	int64_t deadline = r->phase_begin_ns + ph->until.timeout_ns;
-
-	if (ph->settles) {
-		if (running_await_failover(r, ph, e) < 0)
-			return -1;
-		deadline = clock_now(&r->clock) + ph->until.timeout_ns;
-	}
-	if (!ph->until.kind) {
-		int rc = phase_wait_time(r, r->phase_begin_ns + ph->for_ns, e);
-
-		*why = !ph->is_interruptible && phase_is_ended_by_signal(r)
-			       ? FACT_CUT_SHORT
-			       : FACT_TIME;
-		return rc < 0 ? -1 : running_await_programs(r, ph, deadline, e);
-	}
-	load_watch_served(r->load);
-	running_begin_traffic_wait(r);
-	/* Slow brokers must not use up the time of the clients. */
-	if (strcmp(ph->until.kind, "clients") == 0) {
-		deadline = clock_now(&r->clock) + ph->until.timeout_ns;
-		running_await_clients(r, ph->until.timeout_ns);
-	}
-	/* The actions may have used up the time, and their effect has yet to be asked for. */
-	if (ph->n_actions && deadline < clock_now(&r->clock))
-		deadline = clock_now(&r->clock) + ANSWERS_NS;
-	if (phase_wait_condition(r, ph, deadline, why, e) < 0)
-		return -1;
-	return *why == FACT_UNTIL ? running_await_programs(r, ph, deadline, e) : 0;
 }
 
 static void phase_record_begin(struct running_scenario *r, int phase)
@@ -416,8 +269,6 @@ static int phase_run(struct running_scenario *r, int phase, struct err *e)
 	enum fact_id why = FACT_INTERRUPTED;
 	int rc;
 
-	if (phase == 0 && running_find_paths(r, -1, e) < 0)
-		return -1;
 	atomic_store(&r->signals.may_end_phase, ph->is_interruptible);
 	r->phase = phase;
 	if (r->opts->verifies_if_interrupted &&
@@ -443,15 +294,15 @@ static int phase_run(struct running_scenario *r, int phase, struct err *e)
 	if (rc == 0 && r->plan->n_programs)
 		load_rerun_programs(r->load);
 	if (rc == 0)
-		rc = phase_wait_end(r, ph, &why, e);
+		rc = running_await_phase_end(r, &why, e);
 	atomic_store(&r->signals.may_end_phase, false);
 	atomic_store(&r->signals.has_ended_phase, false);
+	r->phase_ended_by = why;
 	if (rc == 0)
-		rc = running_end_rehearsal(r, why, e);
+		rc = parts_at(r, MOMENT_PHASE_ENDING, e);
 	if (rc < 0)
 		why = e->code == CODE_CLUSTER_REMOVED ? FACT_CLUSTER_REMOVED
 						      : FACT_INTERRUPTED;
-	r->has_missed_until = why != FACT_UNTIL;
 	phase_record_end(r, phase, fact_new(why, NULL));
 	return rc;
 }
@@ -483,17 +334,18 @@ static int phase_follow_up(struct running_scenario *r, int phase, struct err *e)
 	if (running_checks(r, phase, e) < 0)
 		return -1;
 	running_check_served(r, phase);
-	if (running_check_invariants(r, phase, e) < 0)
+	if (parts_at(r, MOMENT_BETWEEN_PHASES, e) < 0)
 		return -1;
 	return r->is_overloaded ? 0 : running_await_user(r, phase, e);
 }
 
 int running_phases(struct running_scenario *r, struct err *e)
 {
-	int n = r->opts->rehearses ? plan_start_phase(r->plan) + 1
-				   : (int)r->plan->n_phases;
+	int n = (int)r->plan->n_phases;
 	int rc;
 
+	if (r->opts->rehearses)
+		n = r->plan->tests_application ? r->plan->start_phase + 1 : 0;
 	r->timed = (struct timed){.cluster = r->cluster,
 				  .journal = r->journal,
 				  .clock = &r->clock,
@@ -503,7 +355,7 @@ int running_phases(struct running_scenario *r, struct err *e)
 				  .change_clients = phase_change_clients};
 	timed_begin(&r->timed);
 	r->has_timed = true;
-	rc = running_check_invariants(r, NO_PHASE, e);
+	rc = parts_at(r, MOMENT_BETWEEN_PHASES, e);
 	for (int i = 0; rc == 0 && !running_ends_early(r) && i < n; i++) {
 		rc = running_raise_later_topics(r, i, e);
 		if (rc == 0 && i > 0 && plan_is_baseline(r->plan, i - 1))

@@ -21,10 +21,9 @@ static void running_release(struct running_scenario *r)
 {
 	view_release(&r->view);
 	ids_release(&r->ended);
-	ids_release(&r->invariants.broken);
 	service_watch_release(&r->services);
 	running_free_cold_starts(r);
-	free(r->paces);
+	parts_close(r);
 	node_labels_release(&r->node_labels);
 	event_queue_release(&r->queue);
 	(void)pthread_mutex_destroy(&r->interruptible_lock);
@@ -53,6 +52,7 @@ int run_scenario(struct plan *plan, struct cluster *cluster, const struct run_op
 	*out_recorded = false;
 	clock_start(&r.clock);
 	event_queue_init(&r.queue);
+	parts_open(&r);
 	(void)pthread_mutex_init(&r.interruptible_lock, NULL);
 	r.workloads = xcalloc(plan->n_workloads, sizeof(*r.workloads));
 	r.good_before = xcalloc(plan->n_workloads, sizeof(*r.good_before));

@@ -1,7 +1,6 @@
 /* run_programs.c - the user's programs, groups and topics before the first phase and after the last one. */
 #include "runner/run/running.h"
 
-#include "application/connect/connect_watch.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -20,19 +19,6 @@
 #define LOOK_NS      (100 * NS_PER_MS)
 
 enum { NAMES_LISTED = 8, NAME_CHARS = 60 };
-
-struct watched *running_watched(void *arg)
-{
-	const struct running_scenario *r = arg;
-	struct view view;
-	struct watched *w;
-
-	observer_view(r->observer, &view);
-	w = view.watched;
-	view.watched = NULL;
-	view_release(&view);
-	return w;
-}
 
 int running_start_watch(struct running_scenario *r, struct err *e)
 {
@@ -172,30 +158,12 @@ int running_await_watched(struct running_scenario *r, struct err *e)
 	}
 }
 
-/* ---- conditions of phases ---- */
-
-void running_begin_traffic_wait(struct running_scenario *r)
-{
-	watched_free(r->watched_before);
-	r->watched_before = running_watched(r);
-}
-
-bool running_traffic_holds(struct running_scenario *r, const char *kind, const char *want,
-			   struct strbuf *seen)
-{
-	struct watched *now = running_watched(r);
-	bool holds = watched_holds(kind, want, r->watched_before, now, seen);
-
-	watched_free(now);
-	return holds;
-}
-
 /* ---- after the last phase ---- */
 
 /* Kafka Streams and Connect commit more rarely than NO_COMMIT_NS, and fetch only while they process. */
 static bool group_works_without_commits(struct running_scenario *r, const char *group)
 {
-	struct live_traffic t = running_copy_traffic(r);
+	struct live_traffic t = parts_traffic(r);
 	bool is = false;
 
 	for (size_t i = 0; i < t.n_clients; i++)
@@ -231,7 +199,8 @@ int running_await_groups(struct running_scenario *r, struct err *e)
 	bool is_busy;
 
 	r->groups_moved_ns = begin_ns;
-	running_begin_traffic_wait(r);
+	watched_free(r->watched_before);
+	r->watched_before = running_watched(r);
 	while ((lag = groups_behind(r, &is_busy)) > 0) {
 		int64_t now_ns = clock_now(&r->clock);
 
@@ -304,8 +273,6 @@ void running_stop_watch(struct running_scenario *r)
 {
 	offset_watch_stop(r->offsets);
 	r->offsets = NULL;
-	connect_watch_stop(r->connect);
-	r->connect = NULL;
 	watched_free(r->watched_before);
 	watched_free(r->watched_at_start);
 	watched_free(r->watched_at_fault);

@@ -2,7 +2,6 @@
  * early. */
 #include "runner/run/running.h"
 
-#include "application/run/run_capture.h"
 #include "base/format.h"
 #include "base/log.h"
 #include "base/mem.h"
@@ -48,8 +47,8 @@ void running_tell_wait(struct running_scenario *r, const char *state, int64_t un
 {
 	int64_t now_ns = clock_now(&r->clock);
 
-	if ((topology_is_external(r->topology) || plan_start_phase(r->plan) >= 0) &&
-	    *state && now_ns - r->told_ns >= 10 * NS_PER_S)
+	if ((topology_is_external(r->topology) || r->plan->tests_application) && *state &&
+	    now_ns - r->told_ns >= 10 * NS_PER_S)
 		running_stage(r, "waiting, at most %.0f s more: %s",
 			      ns_to_s(until_ns - now_ns), state);
 }
@@ -60,6 +59,16 @@ bool running_has_acted(const struct running_scenario *r)
 		if (r->plan->phases[i].n_actions)
 			return false;
 	return true;
+}
+
+/* The header borrows plan and topology for writing: they are not released through it. */
+int running_write_header(struct running_scenario *r, struct err *e)
+{
+	struct run_header h = r->header;
+
+	h.plan = *r->plan;
+	h.topology = *r->topology;
+	return record_header(r->record, &h, e);
 }
 
 void running_event(struct running_scenario *r, const struct event *ev)
@@ -162,11 +171,11 @@ static void running_log_action(void *arg, const struct event *ev, const char *li
 						     ACTION_STARTS_CLIENTS));
 
 	/* The many phases of `check` would bury the path and the warnings. */
-	if (is_detail && plan_start_phase(r->plan) >= 0)
+	if (is_detail && r->plan->tests_application)
 		log_info("run", "%s", line);
 	else
 		running_stage_at(r, ev->at_ns, line);
-	if (!is_detail && plan_start_phase(r->plan) >= 0)
+	if (!is_detail && r->plan->tests_application)
 		r->told_ns = ev->at_ns;
 }
 
@@ -324,7 +333,7 @@ int running_tick(struct running_scenario *r, struct err *e)
 	int64_t now = clock_now(&r->clock), lost_ns;
 
 	running_write_queued_events(r);
-	running_sample_sockets(r);
+	parts_tell(r, MOMENT_TICK);
 	running_show_programs_to_fence(r);
 	if (now - r->ticked_ns >= TICK_NS) {
 		running_check_hosts(r);
@@ -453,13 +462,15 @@ struct condition_world running_world(struct running_scenario *r, struct view *ou
 	return world;
 }
 
-bool running_holds(struct running_scenario *r, const char *kind, const char *want,
-		   struct strbuf *seen)
+struct watched *running_watched(void *arg)
 {
+	const struct running_scenario *r = arg;
 	struct view view;
-	struct condition_world world = running_world(r, &view);
-	bool holds = condition_holds(kind, want, &world, seen);
+	struct watched *w;
 
+	observer_view(r->observer, &view);
+	w = view.watched;
+	view.watched = NULL;
 	view_release(&view);
-	return holds;
+	return w;
 }

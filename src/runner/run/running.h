@@ -1,10 +1,9 @@
 /*
  * running.h - a running scenario: its state, and the functions of the files in run/ that share it.
- * Private to run/.
+ * For run/, and for its parts (parts.h).
  *
- * run.c calls setup.c, phases.c and teardown.c in this order. They call the parts adopt.c, checks.c,
- * overload.c, replicas.c and workload_setup.c, and all of them call running.c, which calls none of
- * them.
+ * run.c calls setup.c, phases.c and teardown.c in this order. They call the other files, and all of them call
+ * running.c. No two files call each other.
  *
  * There is one running scenario. run_scenario() owns it, and the main thread uses it. Other threads
  * use only the members for which a comment says so.
@@ -12,7 +11,6 @@
 #ifndef RUN_RUNNING_H
 #define RUN_RUNNING_H
 
-#include "application/run/client_waits.h"
 #include "base/clock.h"
 #include "base/lists.h"
 #include "base/rng.h"
@@ -27,6 +25,7 @@
 #include "runner/record/writer.h"
 #include "runner/run/action_line.h"
 #include "runner/run/event_queue.h"
+#include "runner/run/parts.h"
 #include "runner/run/run.h"
 #include "runner/run/services.h"
 #include "runner/run/signals.h"
@@ -47,17 +46,6 @@ enum run_ending {
 	ENDING_UNREACHABLE,
 };
 
-/* invariants.c */
-struct invariant_watch {
-	/* They have held before the first fault; the number of clients that had ended by then. */
-	bool has_baseline;
-	size_t ended_at_baseline;
-	/* Something was done since they last ran. */
-	bool is_due;
-	/* indices of expectations */
-	struct ids broken;
-};
-
 struct running_scenario {
 	/* changed by workload_setup.c only, before the load starts */
 	struct plan *plan;
@@ -76,49 +64,31 @@ struct running_scenario {
 	struct engine_watch *engine;
 	struct instrument *instrument;
 	struct snapshots *snapshots;
-	struct fence *fence;         /* NULL: the run has no application in containers */
-	struct run_capture *capture; /* run_capture.h; NULL: none */
-	struct run_health *health;   /* run_health.h; NULL: none */
-	struct user_data_watch *user_data; /* run_user_data.h; NULL: none */
-	struct connect_watch *connect;     /* NULL: the project has no worker */
+	struct fence *fence; /* NULL: the run has no application in containers */
+	void *part_states[PART_PLACES];
 	struct load *load;
 	/* the user's groups and topics, and their state when the current wait began */
 	struct offset_watch *offsets;
 	struct watched *watched_before;
 	/* program_wait.c: the same before the first phase and before the first fault; or NULL */
 	struct watched *watched_at_start, *watched_at_fault;
-	struct client_waits client_waits;
 	struct service_watch services;
-	/* of second instances, as the other services; or NULL. Written by one action at a time. */
-	struct service_log **second_logs;
 	/* cold_start.c: one for each other service, or NULL; and when they were last inspected */
 	struct cold_start *cold_starts;
 	int64_t cold_seen_ns;
-	/* fit_rate.c: as the watched groups */
-	struct reader_pace *paces;
-	size_t n_paces;
-	int64_t paces_seen_ns;
-	/* of each other service, before the first fault (run_tables.c); or NULL */
-	struct table_writes *table_writes;
-	/* run_arrivals.c: the ids as they were before the poison record, and before the first replay; or NULL */
-	struct arrival_wait *saved_arrivals, *kept_arrivals;
-	struct invariant_watch invariants;
-	/* when the requests last went on after a pause; 0: they never paused */
-	int64_t resumed_ns;
 	int64_t groups_moved_ns; /* the last commit that running_await_groups() saw, or its start */
-	int64_t ended_seen_ns; /* when its list of ended services was made */
 	/* the reason for ending the run, found by running_may_continue() */
 	struct err stop;
 	struct node_labels node_labels;
 	struct timed timed; /* faults with a duration */
 	bool has_timed;
-	bool is_poisoned;
-	bool has_missed_until;   /* of the last phase */
-	bool is_cut_short;       /* by Ctrl-C, with opts->verifies_if_interrupted */
-	atomic_int deviation;    /* of action_ctx; also set by other threads */
-	atomic_int next_action;  /* for actions within actions */
-	bool is_cluster_created; /* see running_cluster_starting() */
-	bool was_started;        /* the cluster was started and has to be removed */
+	bool has_recorded; /* teardown.c: the load had started, so there is something to analyse */
+	enum fact_id phase_ended_by; /* of the last phase */
+	bool is_cut_short;           /* by Ctrl-C, with opts->verifies_if_interrupted */
+	atomic_int deviation;        /* of action_ctx; also set by other threads */
+	atomic_int next_action;      /* for actions within actions */
+	bool is_cluster_created;     /* see running_cluster_starting() */
+	bool was_started;            /* the cluster was started and has to be removed */
 	/* The cluster had no topic, and no data of the user. Only known if it may be left to the next run. */
 	bool began_empty;
 	bool was_adopted; /* the cluster is adopted: its original state is in the journal */
@@ -160,6 +130,8 @@ void running_stage(struct running_scenario *r, const char *fmt, ...) PRINTF_LIKE
 void running_tell_wait(struct running_scenario *r, const char *state, int64_t until_ns);
 /* Has no later phase an action? */
 bool running_has_acted(const struct running_scenario *r);
+/* Again after each change of the plan or the header. */
+int running_write_header(struct running_scenario *r, struct err *e);
 void running_event(struct running_scenario *r, const struct event *ev);
 void running_milestone(struct running_scenario *r, const char *text); /* event RUN */
 /* Both take the fact. The second also shows it at once. */
@@ -193,9 +165,20 @@ int running_call(struct running_scenario *r, void (*fn)(void *arg), void *arg,
 		 atomic_bool *cancel, struct err *e);
 /* The cluster as it is now. The caller releases the view. */
 struct condition_world running_world(struct running_scenario *r, struct view *out_view);
-/* Does a condition (selector/condition.h) hold now? Its state is appended to `seen` (or NULL). */
+/* Any thread. NULL: nothing was seen yet. The caller calls watched_free(). */
+struct watched *running_watched(void *arg);
+
+/* ---- waits.c: the conditions of model/plan/condition.h ---- */
+
+/* Does one hold that the view tells? Its state is appended to `seen` (or NULL). */
 bool running_holds(struct running_scenario *r, const char *kind, const char *want,
 		   struct strbuf *seen);
+/* For action_ctx.load_holds. */
+bool running_load_holds(void *arg, const char *kind, const char *want, bool is_first,
+			struct strbuf *seen);
+/* Waits for the time or the condition that ends the current phase. *out_why: how it ended. */
+int running_await_phase_end(struct running_scenario *r, enum fact_id *out_why,
+			    struct err *e);
 
 /* ---- overload.c: is the load served before the first fault? If not, sets r->is_overloaded. ---- */
 
@@ -222,27 +205,6 @@ int running_raise_topics(struct running_scenario *r, struct err *e);
 /* Before a phase: the same for the topics that have come since, if this phase has the first fault. */
 int running_raise_later_topics(struct running_scenario *r, int phase, struct err *e);
 
-/* ---- application.c: the clients that the capture has seen ---- */
-
-/* Before each action. */
-void running_note_action(struct running_scenario *r, const struct action_plan *a);
-/* Updates r->client_waits. */
-void running_note_clients(struct running_scenario *r);
-/* The condition `clients: served`, since the call of the first function. */
-void running_await_clients(struct running_scenario *r, int64_t timeout_ns);
-bool running_clients_are_served(struct running_scenario *r, struct strbuf *seen);
-bool running_clients_have_started(struct running_scenario *r, struct strbuf *seen);
-/* The condition of the phase was not met in time. Without traffic, sets r->is_overloaded. */
-void running_note_timeout(struct running_scenario *r);
-/* The services and programs that were clients, and have ended. */
-size_t running_count_ended(struct running_scenario *r);
-/* For action_ctx.client_services; from any thread. */
-void running_client_services(void *arg, struct ids *out);
-struct live_traffic running_copy_traffic(void *arg);
-void running_log_second_instance(void *arg, const struct node *service, int64_t wall_ns,
-				 bool is_stderr, const char *text);
-void running_free_second_logs(struct running_scenario *r);
-
 /* ---- cold_start.c: services that end before the application has started are started again ---- */
 
 /* Before the cluster starts, and after each set-up command: each service has all its attempts. */
@@ -254,16 +216,10 @@ void running_quote_cold_starts(struct running_scenario *r);
 void running_free_cold_starts(struct running_scenario *r);
 /* Has it ended again although Kafka was ready? */
 bool running_service_keeps_ending(const struct running_scenario *r, const struct node *n);
+/* Is the port of the first URL still closed? */
+bool running_awaits_port(const struct running_scenario *r);
 /* One that is not yet past the point at which it ended; or NULL. */
 const char *running_restarting_service(const struct running_scenario *r);
-
-/* ---- run_connect.c: nothing happens unless the project has a worker of Kafka Connect ---- */
-
-/* Starts the watch, and waits until each worker responds, so that the set-up can register connectors. */
-int running_await_connect(struct running_scenario *r, struct err *e);
-bool running_connectors_have_started(struct running_scenario *r, struct strbuf *seen);
-/* Fails if one has failed. */
-int running_check_connectors(struct running_scenario *r, struct err *e);
 
 /* ---- run_fence.c ---- */
 
@@ -275,45 +231,8 @@ int running_conclude_fence(struct running_scenario *r, int rc, struct err *e);
 /* ---- user_setup.c: the commands under `setup`, after load_start() ---- */
 
 int running_user_setup(struct running_scenario *r, struct err *e);
-/* Is the port of the first URL still closed? */
-bool running_awaits_port(const struct running_scenario *r);
 /* KCHAOS_URL and KCHAOS_ADDRESS_..., for a command on this machine. */
 void running_add_addresses(const struct running_scenario *r, struct pair_list *variables);
-
-/* ---- rehearsal.c: the time until `clients: started`, if no fault comes earlier ---- */
-
-/* To be called again and again after the warm-up. */
-void running_rehearse(struct running_scenario *r);
-/* At the end of each phase, for that reason. After the rehearsal's last one: fits the rate, finds the paths, and says what will
- * be checked. With opts->rehearses, fails if the requests did not get through. */
-int running_end_rehearsal(struct running_scenario *r, enum fact_id why, struct err *e);
-
-/* ---- fit_rate.c: nothing happens unless a workload has `fit_rate` ---- */
-
-void running_sample_paces(struct running_scenario *r);
-int running_fit_rate(struct running_scenario *r, struct err *e);
-/* fit_relay.c */
-int running_fit_to_path(struct running_scenario *r, struct err *e);
-
-/* ---- request_pause.c ---- */
-
-enum drain_purpose {
-	DRAIN_FOR_INVARIANT,
-	/* The ids keep the counts that they have now. */
-	DRAIN_FOR_REPLAY,
-	/* The record may end the service that lists the ids, so their counts are saved. */
-	DRAIN_FOR_POISON,
-};
-
-void running_pause_requests(struct running_scenario *r);
-/* While no request is sent. 1: the application has done all its work; 0: some is left, and does not get done. */
-int running_drain(struct running_scenario *r, enum drain_purpose purpose, struct err *e);
-void running_resume_requests(struct running_scenario *r);
-
-/* ---- invariants.c: after each phase, or with NO_PHASE before the first; and when the ids have been looked up ---- */
-
-int running_check_invariants(struct running_scenario *r, int phase, struct err *e);
-int running_check_last_invariants(struct running_scenario *r, struct err *e);
 
 /* ---- checks.c ---- */
 
@@ -323,15 +242,6 @@ int running_checks(struct running_scenario *r, int phase, struct err *e);
 int running_call_check(struct running_scenario *r, size_t expectation, struct event *out,
 		       struct err *e);
 
-/* ---- run_arrivals.c ---- */
-
-/* Waits until the groups have caught up and the applications have drained, and records where the ids of requests are. */
-int running_await_arrivals(struct running_scenario *r, struct err *e);
-/* Reads the stages once before a poison record, in a scenario that does not wait for the application. */
-int running_save_arrivals(struct running_scenario *r, struct err *e);
-void running_free_arrivals(struct running_scenario *r);
-void running_free_writes(struct running_scenario *r);
-
 /* ---- run_programs.c: the user's programs, groups and topics ---- */
 
 int running_start_watch(struct running_scenario *r, struct err *e);
@@ -339,10 +249,6 @@ int running_start_watch(struct running_scenario *r, struct err *e);
 int running_create_program_topics(struct running_scenario *r, struct err *e);
 /* Waits for the groups and topics that the scenario names. Fails if one does not come, or a program has ended. */
 int running_await_watched(struct running_scenario *r, struct err *e);
-/* The conditions of model/run/watched.h, since the call of the first function. */
-void running_begin_traffic_wait(struct running_scenario *r);
-bool running_traffic_holds(struct running_scenario *r, const char *kind, const char *want,
-			   struct strbuf *seen);
 /* After the last phase: the producers stop, the groups catch up, the consumers stop. */
 int running_stop_producers(struct running_scenario *r, struct err *e);
 /* Until they have committed what is written by now, or do not get any farther. */
@@ -395,14 +301,6 @@ int running_setup(struct running_scenario *r, struct err *e);
 /* "group ledger: its coordinator has 1 replica, on kafka2; ..." Without an id: no remark. */
 struct fact group_remark(const struct topology *t, const struct view *view,
 			 const char *group);
-
-/* Again after each change of the plan or the header. */
-int running_write_header(struct running_scenario *r, struct err *e);
-
-/* run_path.c: at the end of each phase, and with -1 before the first. It acts once, before the first fault. */
-int running_find_paths(struct running_scenario *r, int phase, struct err *e);
-/* Of a running scenario; any thread. NULL: nothing was seen yet. The caller calls watched_free(). */
-struct watched *running_watched(void *arg);
 
 /* phases.c */
 int running_phases(struct running_scenario *r, struct err *e);

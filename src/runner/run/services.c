@@ -1,6 +1,5 @@
 #include "runner/run/services.h"
 
-#include "application/connect/connect_watch.h"
 #include "base/http_target.h"
 #include "base/log.h"
 #include "base/mem.h"

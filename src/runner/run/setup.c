@@ -1,7 +1,6 @@
 /* setup.c - everything before the first phase: run directory, undo journal, start of the cluster and the load. */
 #include "runner/run/running.h"
 
-#include "application/run/run_capture.h"
 #include "base/build_id.h"
 #include "base/file.h"
 #include "base/log.h"
@@ -9,8 +8,6 @@
 #include "base/secret.h"
 #include "base/strbuf.h"
 #include "compose/redact.h"
-#include "external/run/run_health.h"
-#include "external/run/run_user_data.h"
 #include "model/plan/path.h"
 #include "model/plan/survival.h"
 #include "model/run/coordinator.h"
@@ -27,16 +24,6 @@
 #define WARM_NS     (60 * NS_PER_S)
 #define START_NS \
 	(150 * NS_PER_S) /* instead, if the scenario waits for an application's start */
-
-/* The header borrows plan and topology for writing: they are not released through it. */
-int running_write_header(struct running_scenario *r, struct err *e)
-{
-	struct run_header h = r->header;
-
-	h.plan = *r->plan;
-	h.topology = *r->topology;
-	return record_header(r->record, &h, e);
-}
 
 /* Included files are compose-2.yaml and so on. */
 static int copy_compose(struct running_scenario *r, struct err *e)
@@ -150,7 +137,7 @@ static void setup_on_start_step(void *arg)
 	cluster_set_progress(r->cluster, cluster_progress, r);
 	fence_open(r->fence);
 	cluster_set_progress(r->cluster, NULL, NULL);
-	running_start_capture(r);
+	parts_tell(r, MOMENT_STARTING);
 }
 
 static int start_cluster(struct running_scenario *r, struct err *e)
@@ -181,7 +168,8 @@ static int setup_cluster(struct running_scenario *r, struct err *e)
 	int rc = cluster_lock(r->cluster, dir ? dir : r->opts->dir, false, e);
 
 	free(dir);
-	if (rc < 0 || (adopts ? running_adopt(r, e) : start_cluster(r, e)) < 0 ||
+	if (rc < 0 || parts_at(r, MOMENT_LOCKED, e) < 0 ||
+	    (adopts ? running_adopt(r, e) : start_cluster(r, e)) < 0 ||
 	    join_network(r->cluster, r->journal, e) < 0)
 		return -1;
 	/* again, because the image in use is known now */
@@ -199,7 +187,7 @@ static int setup_cluster(struct running_scenario *r, struct err *e)
 	if (cluster_watch(r->cluster, &r->clock, r->record, r->observer, &r->engine, e) <
 	    0)
 		return -1;
-	running_attach_capture(r);
+	parts_tell(r, MOMENT_WATCHED);
 	r->snapshots = snapshots_begin(r->cluster, r->observer, &r->clock, r->record, e);
 	if (!r->snapshots)
 		return -1;
@@ -229,7 +217,7 @@ static int setup_check_actions(struct running_scenario *r, struct err *e)
 static int setup_warm_up(struct running_scenario *r, struct err *e)
 {
 	int64_t until_ns = clock_now(&r->clock) +
-			   (plan_start_phase(r->plan) >= 0 ? START_NS : WARM_NS);
+			   (r->plan->tests_application ? START_NS : WARM_NS);
 
 	for (;;) {
 		int64_t step_ns = clock_now(&r->clock) + SERVICES_NS;
@@ -278,7 +266,7 @@ static int setup_load(struct running_scenario *r, struct err *e)
 	size_t n = r->plan->n_workloads + r->plan->n_programs;
 
 	if (running_raise_topics(r, e) < 0 || running_find_existing_topics(r, e) < 0 ||
-	    running_survey_health(r, e) < 0 || setup_create_topics(r, e) < 0 ||
+	    parts_at(r, MOMENT_BEFORE_TOPICS, e) < 0 || setup_create_topics(r, e) < 0 ||
 	    running_create_program_topics(r, e) < 0 ||
 	    running_prepare_workloads(r, e) < 0) {
 		struct err ended = {0};
@@ -290,7 +278,8 @@ static int setup_load(struct running_scenario *r, struct err *e)
 	/* the plan is complete now */
 	if (running_write_header(r, e) < 0 || running_start_watch(r, e) < 0)
 		return -1;
-	if (running_await_connect(r, e) < 0 || running_close_fence(r, false, e) < 0)
+	if (parts_at(r, MOMENT_BEFORE_LOAD, e) < 0 ||
+	    running_close_fence(r, false, e) < 0)
 		return setup_failed(r, e);
 	r->load = load_start(r->plan, r->topology, &r->clock, r->record, r->header.run_id,
 			     e);
@@ -382,7 +371,7 @@ static int setup_all(struct running_scenario *r, struct err *e)
 	load_describe(r->plan, &r->header.environment, &r->header.client_defaults);
 	running_inherit_environment(r);
 	if (open_record(r, e) < 0 || open_journal(r, e) < 0 ||
-	    running_write_header(r, e) < 0 || running_open_capture(r, e) < 0)
+	    running_write_header(r, e) < 0)
 		return -1;
 	r->is_too_small = plan_outgrows_cluster(r->plan, r->topology);
 	if (load_check(r->plan, e) < 0 || setup_cluster_and_load(r, e) < 0 ||
@@ -405,9 +394,9 @@ static int setup_all(struct running_scenario *r, struct err *e)
 	setup_remark_leaders(r);
 	if (r->is_overloaded)
 		return 0;
-	if (running_begin_in_sync(r, e) < 0 || running_open_user_data(r, e) < 0)
+	if (running_begin_in_sync(r, e) < 0)
 		return -1;
-	return running_begin_health(r, e);
+	return parts_at(r, MOMENT_WARM, e);
 }
 
 int running_setup(struct running_scenario *r, struct err *e)

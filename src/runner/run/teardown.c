@@ -4,15 +4,13 @@
  */
 #include "runner/run/running.h"
 
-#include "application/run/run_capture.h"
 #include "base/format.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
-#include "external/cluster/saved.h"
-#include "external/run/run_health.h"
-#include "external/run/run_user_data.h"
 #include "model/plan/action.h"
+#include "model/plan/path.h"
+#include "model/plan/program.h"
 #include "model/run/view_answers.h"
 #include "runner/fault/heal.h"
 #include "runner/fault/node_data.h"
@@ -255,7 +253,7 @@ static int teardown_complete_run(struct running_scenario *r, struct err *e)
 		return -1;
 	if (teardown_has_no_broker(r))
 		return teardown_without_brokers(r);
-	if (running_close_user_data(r, e) < 0)
+	if (parts_at(r, MOMENT_HEALED, e) < 0)
 		return -1;
 	start_clients(r);
 	running_stage(r, "waiting for the last responses");
@@ -265,11 +263,13 @@ static int teardown_complete_run(struct running_scenario *r, struct err *e)
 			CODE_UNANSWERED, "run",
 			"%lld records were not acknowledged, so their outcome is unknown",
 			(long long)given_up);
-	if (running_stop_producers(r, e) < 0 || running_await_arrivals(r, e) < 0 ||
-	    running_check_last_invariants(r, e) < 0 || running_stop_programs(r, e) < 0)
+	/* Who waits for the ids of requests also waits for the groups. */
+	if (running_stop_producers(r, e) < 0 ||
+	    (!plan_has_ids(r->plan) && running_await_groups(r, e) < 0) ||
+	    parts_at(r, MOMENT_WRITTEN, e) < 0 || running_stop_programs(r, e) < 0)
 		return -1;
-	running_end_capture(r);
-	if (teardown_read_back(r, e) < 0 || running_check_captured(r, e) < 0 ||
+	parts_tell(r, MOMENT_BEFORE_VERIFICATION);
+	if (teardown_read_back(r, e) < 0 || parts_at(r, MOMENT_VERIFIED, e) < 0 ||
 	    (!topology_is_external(r->topology) && running_compare_replicas(r, e) < 0))
 		return -1;
 	return running_checks(r, NO_PHASE, e);
@@ -281,14 +281,9 @@ static void teardown_stop_load(struct running_scenario *r)
 	r->interruptible = NULL;
 	(void)pthread_mutex_unlock(&r->interruptible_lock);
 	running_stop_watch(r);
-	running_record_user_data(r);
-	running_free_arrivals(r);
-	running_free_writes(r);
-	running_free_second_logs(r);
-	client_waits_release(&r->client_waits);
 	load_stop(r->load);
 	r->load = NULL;
-	running_free_capture(r);
+	parts_tell(r, MOMENT_LOAD_STOPPED);
 	fence_free(r->fence);
 	r->fence = NULL;
 	engine_watch_stop(r->engine);
@@ -402,14 +397,6 @@ static int teardown_cluster(struct running_scenario *r, bool has_failed, struct 
 	return -1;
 }
 
-static int teardown_add_joined(struct running_scenario *r, struct err *e)
-{
-	if (!topology_is_external(r->topology))
-		return 0;
-	external_add_joined(r->cluster);
-	return running_write_header(r, e);
-}
-
 static void teardown_note_failure(struct running_scenario *r, const struct err *e)
 {
 	if (r->events && (e->code == CODE_CLUSTER_REMOVED || e->code == CODE_NOT_WARM))
@@ -420,7 +407,7 @@ static void teardown_note_failure(struct running_scenario *r, const struct err *
 
 static void teardown_choose_ending(struct running_scenario *r)
 {
-	running_end_health(r);
+	parts_tell(r, MOMENT_ENDING);
 	if (atomic_load(&r->signals.must_finish) && r->ending < ENDING_HURRIED)
 		r->ending = ENDING_HURRIED;
 }
@@ -450,12 +437,12 @@ int running_teardown(struct running_scenario *r, bool failed, bool *out_recorded
 	rc = running_conclude_fence(r, rc, e);
 	if (rc < 0)
 		teardown_note_failure(r, e);
-	*out_recorded = r->load != NULL;
+	*out_recorded = r->has_recorded = r->load != NULL;
 	if (r->events)
 		(void)running_tick(r, &more); /* writes the last queued events */
 	teardown_stop_load(r);
 	more = (struct err){0};
-	if (*out_recorded && teardown_add_joined(r, rc < 0 ? &more : e) < 0)
+	if (parts_at(r, MOMENT_UNWATCHED, rc < 0 ? &more : e) < 0)
 		rc = -1;
 	more = (struct err){0};
 	if (teardown_cluster(r, rc < 0, rc < 0 ? &more : e) < 0)
@@ -468,8 +455,7 @@ int running_teardown(struct running_scenario *r, bool failed, bool *out_recorded
 	if (r->record && close_record(r, rc < 0 ? &more : e) < 0)
 		rc = -1;
 	journal_close(r->journal);
-	if (topology_is_external(r->topology))
-		external_forget(r->topology->project);
+	parts_tell(r, MOMENT_CLOSED);
 	cluster_unlock(r->cluster);
 	return rc;
 }

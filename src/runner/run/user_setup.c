@@ -1,7 +1,6 @@
 /* user_setup.c - runs the commands under `setup`, and gives their values to the load. */
 #include "runner/run/running.h"
 
-#include "base/http_target.h"
 #include "base/mem.h"
 #include "base/secret.h"
 #include "model/plan/setup_values.h"
@@ -25,34 +24,7 @@ struct step_task {
 	int exit_code, rc;
 };
 
-static const char *step_first_url(const struct plan *p)
-{
-	for (size_t i = 0; i < p->n_workloads; i++)
-		if (workload_operation(&p->workloads[i]) == OPERATION_HTTP)
-			return p->workloads[i].target;
-	return NULL;
-}
-
 /* ---- before a command ---- */
-
-bool running_awaits_port(const struct running_scenario *r)
-{
-	const char *url = step_first_url(r->plan);
-	struct http_target to;
-	const struct node *n;
-	char *origin;
-	bool listens;
-
-	if (!url || http_target_parse(url, &to))
-		return false;
-	n = topology_any_by_name(r->topology, to.host);
-	if (n && running_service_keeps_ending(r, n))
-		return false;
-	origin = request_origin(r->topology, url);
-	listens = origin && request_origin_listens(origin);
-	free(origin);
-	return !listens;
-}
 
 static bool step_awaits_service(const struct step_task *t)
 {
@@ -87,7 +59,7 @@ static int step_await_application(const struct step_task *t, struct err *e)
 void running_add_addresses(const struct running_scenario *r, struct pair_list *variables)
 {
 	const struct topology *all = r->topology;
-	const char *url = step_first_url(r->plan);
+	const char *url = plan_first_url(r->plan);
 	char *origin = url ? request_origin(all, url) : NULL;
 
 	pair_list_set(variables, "KCHAOS_URL", origin ? origin : "");

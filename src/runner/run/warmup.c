@@ -75,7 +75,7 @@ static bool settling_is_slow_application(const struct settling *s)
 	const struct workload_plan *w = &s->plan->workloads[s->worst];
 
 	return (w->ask == OPERATION_HTTP || w->ask == OPERATION_COMMAND) &&
-	       s->waited_ns < w->timeout_ns && plan_start_phase(s->plan) >= 0;
+	       s->waited_ns < w->timeout_ns && s->plan->tests_application;
 }
 
 /* A cluster that took long to catch up has little CPU time to spare, and often falls behind again. So a good state must

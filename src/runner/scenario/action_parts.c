@@ -181,14 +181,13 @@ void read_special(struct build *b, const struct keyed_item *it,
 		  const struct action_row *row, struct action_plan *a)
 {
 	const struct ynode *map = ynode_is_map(it->value) ? it->value : NULL;
-	const char *kind = NULL, *want = NULL;
 	size_t before = diags_count_errors(b->diags);
 	struct err why = {0};
 	const struct ynode *at;
 
 	check_selectors(b->diags, row, it->value, NULL, NULL, &b->labels);
 	if (field_find(row->type.fields, "isr") && map)
-		read_condition(b, map, &a->params, &kind, &want);
+		(void)read_condition(b, map, &a->params);
 	if ((at = ynode_get(map, "config")))
 		action_read_config(b, at, row, a);
 	if ((at = ynode_get(map, "until")))

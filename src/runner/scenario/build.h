@@ -202,9 +202,10 @@ const struct yentry *action_entry(const struct ynode *item);
  * `written`. */
 void read_until(struct build *b, const struct ynode *map, struct until_plan *u,
 		bool is_phase);
-/* The value of an isr/quorum/nodes key among `map`, if there is one. */
-bool read_condition(struct build *b, const struct ynode *map, const struct params *p,
-		    const char **out_kind, const char **out_want);
+/* Checks the condition among the keys of `until` or `wait`. */
+enum condition read_condition(struct build *b, const struct ynode *map,
+			      const struct params *p);
+void check_written(struct build *b, const struct ynode *at, const char *name);
 /* `phase` -1: about the whole run. */
 void read_expects(struct build *b, const struct ynode *list, int phase);
 /* prose.c */

@@ -72,7 +72,7 @@ static bool path_check_needs(const struct ynode *map, const struct plan *plan,
 			return false;
 		}
 	if ((!w->finds_path && !w->fits_rate) ||
-	    (plan_start_phase(plan) >= 0 && plan->watch.all_topics))
+	    (plan->tests_application && plan->watch.all_topics))
 		return true;
 	diags_report(
 		d, CODE_KEYS_TOGETHER, ynode_key(map, key),

@@ -5,7 +5,6 @@
 #include "base/str.h"
 #include "model/plan/client_kind.h"
 #include "model/run/watched.h"
-#include "runner/selector/condition.h"
 
 enum { PHASE_NAME_MAX = 80 };
 
@@ -30,37 +29,20 @@ static int least_replication(const struct plan *p)
 	return least;
 }
 
-static bool check_condition(struct build *b, const struct ynode *at,
-			    const struct condition_row *row, const char *want)
+static void check_isr(struct build *b, const struct ynode *at, const char *want)
 {
-	int64_t n;
+	int64_t n = 0;
 
-	if (!row->is_valid(want)) {
+	if (strcmp(want, "full") == 0)
+		return;
+	if (!str_to_int(want, &n) || n < 1 || n > 100)
 		diags_report(b->diags, CODE_WRONG_VALUE, at,
-			     "'%s' must be %s, not '%.40s'", row->name, row->wants, want);
-		return false;
-	}
-	if (!str_to_int(want, &n) || n <= least_replication(b->plan))
-		return true;
-	diags_report(b->diags, CODE_REPLICATION, at,
-		     "'%s: %s' cannot come: a topic has replication %d only", row->name,
-		     want, least_replication(b->plan));
-	return false;
-}
-
-bool read_condition(struct build *b, const struct ynode *map, const struct params *p,
-		    const char **out_kind, const char **out_want)
-{
-	for (const struct condition_row *row = condition_rows; row->name; row++) {
-		const char *want = params_text(p, row->name, NULL);
-
-		if (!want)
-			continue;
-		*out_kind = row->name;
-		*out_want = want;
-		return check_condition(b, ynode_get(map, row->name), row, want);
-	}
-	return true;
+			     "'isr' must be full or a number of replicas, not '%.40s'",
+			     want);
+	else if (n > least_replication(b->plan))
+		diags_report(b->diags, CODE_REPLICATION, at,
+			     "'isr: %s' cannot come: a topic has replication %d only",
+			     want, least_replication(b->plan));
 }
 
 static void check_served(struct build *b, const struct ynode *at, const char *name)
@@ -94,7 +76,7 @@ static void check_served(struct build *b, const struct ynode *at, const char *na
 static void read_traffic_condition(struct build *b, const struct ynode *at,
 				   const char *kind, const char *want)
 {
-	bool is_group = strcmp(kind, "caught_up") == 0;
+	bool is_group = condition_named(kind) == CONDITION_CAUGHT_UP;
 
 	if (strcmp(want, WATCHED_ALL) != 0 &&
 	    (is_group || strcmp(want, WATCHED_ANY) != 0))
@@ -103,62 +85,58 @@ static void read_traffic_condition(struct build *b, const struct ynode *at,
 		b->plan->watch.all_groups = b->plan->watch.all_topics = true;
 }
 
-/* The workloads' own conditions; check_perf_workloads() looks at the name of `written`. */
-static bool read_load_condition(struct build *b, const struct ynode *map,
-				const struct params *p, bool is_phase,
-				const char **out_kind, const char **out_want)
+enum condition read_condition(struct build *b, const struct ynode *map,
+			      const struct params *p)
 {
-	static const char *const kinds[] = {"written", "traffic", "caught_up",
-					    "clients", "served",  "restarted",
-					    "healthy"};
+	enum condition c = 0;
 
-	for (size_t i = 0; i < ARRAY_LEN(kinds); i++) {
-		const char *want = params_text(p, kinds[i], NULL);
+	while (c < CONDITION_NONE && !params_get(p, condition_key(c)))
+		c++;
+	if (c == CONDITION_NONE)
+		return c;
 
-		if (!want)
-			continue;
-		*out_kind = kinds[i];
-		*out_want = want;
-		if (!is_phase) {
-			diags_report(b->diags, CODE_EXPECTATION_UNKNOWN,
-				     ynode_key(map, kinds[i]),
-				     "only a phase waits until a workload is '%s'",
-				     kinds[i]);
-			return false;
-		}
-		if (strcmp(kinds[i], "clients") == 0 && !b->plan->capture)
-			diags_report(
-				b->diags, CODE_KEY_MISSING, ynode_key(map, "clients"),
-				"'clients' are those that the capture sees: add 'capture: true'");
-		if (watched_is_condition(kinds[i]))
-			read_traffic_condition(b, ynode_get(map, kinds[i]), kinds[i],
-					       want);
-		if (strcmp(kinds[i], "served") == 0)
-			check_served(b, ynode_get(map, "served"), want);
-	}
-	return true;
+	const char *key = condition_key(c), *want = params_text(p, key, "");
+	const struct ynode *at = ynode_get(map, key);
+
+	if (c == CONDITION_ISR)
+		check_isr(b, at, want);
+	else if (c == CONDITION_SERVED)
+		check_served(b, at, want);
+	else if (c == CONDITION_WRITTEN)
+		check_written(b, at, want);
+	else if (condition_is_told_by(key, TOLD_BY_OFFSETS))
+		read_traffic_condition(b, at, key, want);
+	else if (c == CONDITION_CLIENTS && !b->plan->capture)
+		diags_report(
+			b->diags, CODE_KEY_MISSING, ynode_key(map, key),
+			"'clients' are those that the capture sees: add 'capture: true'");
+	return c;
 }
 
 void read_until(struct build *b, const struct ynode *map, struct until_plan *u,
 		bool is_phase)
 {
-	const char *kind = NULL, *want = NULL;
-	struct params p = {0};
+	static const char choices[] = CONDITIONS(CONDITION_CHOICE);
+	SCOPED(params_release) struct params p = {};
 
-	if (!ynode_is_map(map))
-		return; /* refused by its type */
-	if (read_fields(b, map, until_fields, until_bounds, "'until'", &p) &&
-	    read_one_of(
-		    b, map, map,
-		    "isr|quorum|leaders|nodes|written|traffic|caught_up|clients|served|restarted|healthy",
-		    "'until'") &&
-	    read_load_condition(b, map, &p, is_phase, &kind, &want) &&
-	    read_condition(b, map, &p, &kind, &want)) {
-		u->kind = xstrdup(kind);
-		u->want = xstrdup(want);
-		u->timeout_ns = params_num(&p, "timeout", 0);
-	}
-	params_release(&p);
+	/* What is no mapping was refused by its type. */
+	if (!ynode_is_map(map) ||
+	    !read_fields(b, map, until_fields, until_bounds, "'until'", &p) ||
+	    !read_one_of(b, map, map, choices + 1, "'until'"))
+		return;
+
+	enum condition c = read_condition(b, map, &p);
+
+	if (c == CONDITION_NONE)
+		return;
+	u->kind = xstrdup(condition_key(c));
+	u->want = xstrdup(params_text(&p, u->kind, ""));
+	u->timeout_ns = params_num(&p, "timeout", 0);
+	if (!is_phase && condition_is_told_by(u->kind, TOLD_BY_PART))
+		diags_report(
+			b->diags, CODE_EXPECTATION_UNKNOWN, ynode_key(map, u->kind),
+			"only a phase can wait for '%s': move it to the phase's 'until'",
+			u->kind);
 }
 
 static const struct ynode *name_of_phase(const struct ynode *list, size_t i,
@@ -258,6 +236,7 @@ void read_phases(struct build *b, const struct ynode *list)
 		return;
 	for (size_t i = 0; i < list->len; i++)
 		read_phase(b, list, i);
+	plan_find_start(b->plan);
 	if (list->len == 0)
 		diags_report(b->diags, CODE_EMPTY, list,
 			     "'phases' is empty: nothing would happen");

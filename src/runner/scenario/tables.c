@@ -408,21 +408,7 @@ const struct field phase_fields[] = {
 };
 
 const struct field until_fields[] = {
-	CONDITION_KEYS,
-	{"written", FIELD_TEXT, 0, NULL, NULL,
-	 "name of a workload with `records`: it has sent all its records and received every acknowledgement"},
-	{"traffic", FIELD_TEXT, 0, NULL, NULL,
-	 "any, all, or a topic of your application: it has got a record since the wait began; all: each topic that got one earlier in the run"},
-	{"caught_up", FIELD_TEXT, 0, NULL, NULL,
-	 "all, or a consumer group of your application: it has committed the records that were written when the wait began"},
-	{"clients", FIELD_CHOICE, 0, NULL, "served|started",
-	 "served: the clients that the capture has seen write and fetch again, and watched groups commit; started: their groups have committed, and no client or topic was new for 5 s"},
-	{"served", FIELD_TEXT, 0, NULL, NULL,
-	 "all, or the name of a workload: clients are available again, without an open outage; `all` ignores producers with acks=0"},
-	{"restarted", FIELD_TEXT, 0, NULL, NULL,
-	 "with `healthy`: all brokers, or this many, have restarted or are replaced"},
-	{"healthy", FIELD_DURATION, 0, NULL, NULL,
-	 "with `healthy`: the cluster has been as healthy as at the start for this long"},
+	CONDITIONS(CONDITION_FIELD) /* and */
 	{"timeout", FIELD_DURATION, 0, "60s", NULL,
 	 "time limit; afterwards the phase ends, and its expectations are inconclusive"},
 	FIELD_END,

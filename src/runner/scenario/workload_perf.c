@@ -1,6 +1,7 @@
 /* workload_perf.c - workloads without a schedule (`records`), and conditions that wait for them. */
 #include "runner/scenario/build.h"
 
+#include "base/mem.h"
 #include "model/run/ledger.h"
 
 static void perf_refuse_key(struct build *b, const struct ynode *map, const char *key,
@@ -125,23 +126,15 @@ static void perf_check_consumer(struct build *b, const struct ynode *at,
 			     w->name, w->topic, perf->name);
 }
 
-static void check_waiting(struct build *b, const struct ynode *phases, size_t i)
+void check_written(struct build *b, const struct ynode *at, const char *name)
 {
-	const struct until_plan *u = &b->plan->phases[i].until;
-	const struct ynode *until, *at;
-	const struct workload_plan *w;
-	struct strbuf hint = STRBUF_INIT;
+	const struct workload_plan *w = plan_workload(b->plan, name);
+	SCOPED(strbuf_release) struct strbuf hint = {};
 
-	if (!u->kind || strcmp(u->kind, "written") != 0)
-		return;
-	until = ynode_get(phases->items[i].value, "until");
-	at = ynode_get(until, "written");
-	w = plan_workload(b->plan, u->want);
 	if (!w)
 		diags_report(b->diags, CODE_NAME_UNKNOWN, at,
-			     "no workload is called '%.60s'%s", u->want,
-			     did_you_mean(u->want, b->plan->workloads,
-					  b->plan->n_workloads,
+			     "no workload is called '%.60s'%s", name,
+			     did_you_mean(name, b->plan->workloads, b->plan->n_workloads,
 					  sizeof(*b->plan->workloads), &hint));
 	else if (!workload_is_perf(w))
 		diags_report(
@@ -149,11 +142,22 @@ static void check_waiting(struct build *b, const struct ynode *phases, size_t i)
 			"workload '%s' has no number of 'records': it is never written "
 			"to the end",
 			w->name);
-	else if ((size_t)w->begin_phase > i)
-		diags_report(b->diags, CODE_TOO_LATE, at,
+}
+
+static void check_waiting(struct build *b, const struct ynode *phases, size_t i)
+{
+	const struct until_plan *u = &b->plan->phases[i].until;
+
+	if (!until_is(u, CONDITION_WRITTEN))
+		return;
+
+	const struct workload_plan *w = plan_workload(b->plan, u->want);
+	const struct ynode *until = ynode_get(phases->items[i].value, "until");
+
+	if (w && workload_is_perf(w) && (size_t)w->begin_phase > i)
+		diags_report(b->diags, CODE_TOO_LATE, ynode_get(until, u->kind),
 			     "workload '%s' starts later, in phase '%s'", w->name,
 			     b->plan->phases[w->begin_phase].name);
-	strbuf_release(&hint);
 }
 
 void check_perf_workloads(struct build *b, const struct ynode *workloads,

@@ -5,41 +5,7 @@
 #include "model/cluster/quorum_report.h"
 #include "model/plan/client_kind.h"
 #include "model/run/view_answers.h"
-
-static bool isr_is_valid(const char *want)
-{
-	int64_t n;
-
-	return strcmp(want, "full") == 0 || (str_to_int(want, &n) && n >= 1 && n <= 100);
-}
-
-static bool quorum_is_valid(const char *want)
-{
-	return strcmp(want, "present") == 0 || strcmp(want, "absent") == 0;
-}
-
-static bool leaders_is_valid(const char *want)
-{
-	return strcmp(want, "preferred") == 0 || strcmp(want, "present") == 0;
-}
-
-static bool nodes_is_valid(const char *want)
-{
-	return strcmp(want, "up") == 0 || strcmp(want, "in-sync") == 0;
-}
-
-const struct condition_row condition_rows[] = {
-	{"isr", "full or a number of replicas",
-	 "in-sync replicas of every partition of the scenario's topics", isr_is_valid},
-	{"quorum", "present or absent", "whether there is an active controller",
-	 quorum_is_valid},
-	{"leaders", "preferred or present",
-	 "whether every partition of the scenario's topics is led by its preferred replica, or has any leader",
-	 leaders_is_valid},
-	{"nodes", "up or in-sync", "whether every node responds, and has caught up",
-	 nodes_is_valid},
-	{0},
-};
+#include "runner/admin/admin.h"
 
 /* A killed replica stays in the ISR until its session ends, so "full" also requires that it responds. */
 static bool is_in_sync(const struct condition_partition *p, const char *want)
@@ -286,6 +252,25 @@ enum failover_stage condition_settling(const struct condition_world *w)
 	found = condition_settling_in(&s);
 	free(s.partitions);
 	return found;
+}
+
+bool condition_reassignments_are_done(struct cluster *c, struct strbuf *seen)
+{
+	constexpr int64_t answer_ns = 5 * NS_PER_S;
+	bool is_reassigning = true;
+	struct err why = {};
+
+	if (admin_is_reassigning(c, nullptr, -1, answer_ns, &is_reassigning, &why) < 0) {
+		strbuf_addstr(seen, why.msg);
+		return false;
+	}
+	if (is_reassigning)
+		strbuf_addstr(
+			seen,
+			"a reassignment is in progress; one of its brokers may be down or slow");
+	else
+		strbuf_addstr(seen, "no reassignment is in progress");
+	return !is_reassigning;
 }
 
 /* ---- between the steps of a rolling restart ---- */

@@ -1,43 +1,18 @@
 /*
- * condition.h - conditions that a phase (`until`) or the action `wait` can wait for.
+ * condition.h - the conditions of model/plan/condition.h that a view of the cluster can tell.
  *
- * A condition is a name and a value: isr: full or a number, quorum: present or absent, leaders:
- * preferred or present, nodes: up or in-sync. It is checked with a copy of the view, without requests,
- * and holds only if the view answers yes (model/run/view_answers.h).
+ * They are checked with a copy of the view, without requests,
+ * and hold only if the view answers yes (model/run/view_answers.h).
  * Threads: plain data. Fails: never; unknown conditions are false.
  */
 #ifndef SELECTOR_CONDITION_H
 #define SELECTOR_CONDITION_H
 
-#include "base/field.h"
 #include "base/strbuf.h"
 #include "model/cluster/topology.h"
 #include "model/plan/plan.h"
 #include "model/run/effective_settings.h"
 #include "model/run/view.h"
-
-/* The conditions isr, quorum, leaders and nodes. */
-struct condition_row {
-	const char *name;
-	/* valid values, for messages: "full or a number of replicas" */
-	const char *wants;
-	const char *help;
-	bool (*is_valid)(const char *want);
-};
-extern const struct condition_row condition_rows[]; /* ends with name NULL */
-
-/* The same as keys of `until` and `wait`. */
-/* clang-format off */
-#define CONDITION_KEYS \
-	{"isr", FIELD_TEXT, 0, NULL, NULL, \
-	 "full, or the minimum number of in-sync replicas, for every partition of the scenario's topics"}, \
-	{"quorum", FIELD_CHOICE, 0, NULL, "present|absent", \
-	 "whether there is an active controller"}, \
-	{"leaders", FIELD_CHOICE, 0, NULL, "preferred|present", \
-	 "preferred: every partition of the scenario's topics is led by its preferred replica; present: every partition has a leader"}, \
-	{"nodes", FIELD_CHOICE, 0, NULL, "up|in-sync", \
-	 "up: every node responds; in-sync: also, every voter has the whole metadata log, and the ISR is full"}
-/* clang-format on */
 
 struct condition_partition {
 	bool has_leader, leader_responds, leader_is_preferred;
@@ -111,6 +86,10 @@ bool condition_holds(const char *kind, const char *want, const struct condition_
 		     struct strbuf *seen);
 
 enum failover_stage condition_settling(const struct condition_world *w);
+
+/* Asks the active controller, because the metadata of brokers does not show them. */
+struct cluster;
+bool condition_reassignments_are_done(struct cluster *c, struct strbuf *seen);
 
 /* Before a restart: do enough other voters keep up, by quorum_allows_restart()? */
 bool condition_quorum_spares(int32_t node, const struct condition_world *w,

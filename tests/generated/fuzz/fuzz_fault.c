@@ -136,12 +136,9 @@ static void conditions(const char *text, UNUSED size_t n)
 	size_t len = strcspn(text, " ");
 	char *kind = xstrndup(text, len);
 	const char *want = text + len + (text[len] == ' ');
-	const struct condition_row *row = condition_rows;
 	struct strbuf seen = STRBUF_INIT;
 
-	while (row->name && strcmp(row->name, kind) != 0)
-		row++;
-	if (row->name && row->is_valid(want)) {
+	if (condition_is_told_by(kind, TOLD_BY_VIEW)) {
 		(void)condition_holds(kind, want, &now, &seen);
 		MUST(seen.len > 0);
 	}

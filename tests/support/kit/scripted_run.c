@@ -341,6 +341,7 @@ static void drive(struct running_scenario *r, const char *journal)
 	struct err e = {0};
 
 	event_queue_init(&r->queue);
+	parts_open(r);
 	r->record = record_create(r->opts->dir, &e);
 	ck_assert_msg(r->record && record_header(r->record, &header, &e) == 0, "%s",
 		      e.msg);
@@ -364,9 +365,8 @@ static void drive(struct running_scenario *r, const char *journal)
 	ck_assert_int_eq(record_close(r->record, &e), 0);
 	event_queue_release(&r->queue);
 	node_labels_release(&r->node_labels);
-	client_waits_release(&r->client_waits);
-	ids_release(&r->invariants.broken);
-	running_free_arrivals(r);
+	parts_tell(r, MOMENT_LOAD_STOPPED);
+	parts_close(r);
 	action_progress_release(&r->actions);
 }
 

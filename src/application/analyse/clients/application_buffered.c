@@ -115,6 +115,6 @@ void find_buffered_requests(const struct findings *f, const struct records *reco
 	for (size_t i = 0; i < plan->n_workloads && !a->buffered.en; i++)
 		if (workload_operation(&plan->workloads[i]) == OPERATION_HTTP ||
 		    (plan->workloads[i].ask == OPERATION_COMMAND &&
-		     plan_start_phase(plan) >= 0))
+		     plan->tests_application))
 			workload_judge_buffering(f, i, &records[i], a);
 }

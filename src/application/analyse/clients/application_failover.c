@@ -11,8 +11,8 @@ static const struct node *phase_missing_broker(const struct findings *f, size_t 
 	const struct until_plan *u = &f->run->header.plan.phases[phase].until;
 	const struct topology *t = &f->run->header.topology;
 
-	if (!u->kind || strcmp(u->kind, "clients") != 0 ||
-	    u->timeout_ns < SILENCE_LIMIT_NS || !f->phases[phase].ended)
+	if (!until_is(u, CONDITION_CLIENTS) || u->timeout_ns < SILENCE_LIMIT_NS ||
+	    !f->phases[phase].ended)
 		return NULL;
 	for (size_t i = 0; i < f->n_actions; i++) {
 		const struct action_finding *a = &f->actions[i];

@@ -180,7 +180,7 @@ bool stage_was_emptied(const struct id_lookup *t, size_t stage)
 
 	if (t->plan->arrives[stage].kind == STAGE_TOPIC ||
 	    t->plan->arrives[stage].kind == STAGE_LOG ||
-	    plan_start_phase(&f->run->header.plan) < 0 || stage_store_has_died(t, stage))
+	    !f->run->header.plan.tests_application || stage_store_has_died(t, stage))
 		return false;
 	for (size_t i = 0; i < f->n_actions; i++)
 		if (f->actions[i].traits & ACTION_RESTARTS_APPLICATION)

@@ -134,11 +134,11 @@ static bool id_precedes_reader(const struct missing_id_case *x)
 {
 	const struct id_lookup *t = x->t;
 	const struct stage_plan *s = &t->plan->arrives[x->stage];
-	int start = plan_start_phase(&t->f->run->header.plan);
+	const struct plan *plan = &t->f->run->header.plan;
 	int64_t earliest_ns = x->r->sent_ns - ID_REACHES_READER_NS;
 
-	if (!stage_may_need_reader(x) || start < 0 ||
-	    x->r->sent_ns >= t->f->phases[start].end_ns ||
+	if (!stage_may_need_reader(x) || !plan->tests_application ||
+	    x->r->sent_ns >= t->f->phases[plan->start_phase].end_ns ||
 	    earliest_ns >= t->first_sent_ns[x->stage])
 		return false;
 	if (s->role == STAGE_KEEPS)

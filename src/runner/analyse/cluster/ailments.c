@@ -231,8 +231,7 @@ static int64_t recovery_missed_ns(const struct findings *f)
 	int64_t at_ns = NEVER;
 
 	for (size_t i = 0; i < plan->n_phases; i++)
-		if (plan->phases[i].until.kind &&
-		    strcmp(plan->phases[i].until.kind, HEALTHY) == 0)
+		if (until_is(&plan->phases[i].until, CONDITION_HEALTHY))
 			at_ns = f->phases[i].ended &&
 						f->phases[i].ended_by == PHASE_END_TIMEOUT
 					? f->phases[i].end_ns

@@ -197,7 +197,7 @@ static void prober_note_refusal(struct prober *a, const struct request_result *a
 		&e, CODE_REQUEST_REFUSED,
 		"the application answers each %s of workload '%s' with status %d: '%s'; check URL, method, headers and body",
 		a->plan->method, a->plan->name, a->error, strbuf_text(&a->ask.refusal));
-	if (plan_start_phase(a->control->plan) >= 0 &&
+	if (a->control->plan->tests_application &&
 	    (!http_status_may_pass(a->error) || lasted_ns >= FAILING_NS)) {
 		c->end = e;
 		atomic_store(&c->has_died, true);
@@ -245,7 +245,7 @@ static void prober_note_failed_command(struct prober *a,
 static bool prober_starts_with_command(const struct prober *a)
 {
 	return a->plan->ask == OPERATION_COMMAND &&
-	       (a->plan->reads_ids || plan_start_phase(a->control->plan) >= 0);
+	       (a->plan->reads_ids || a->control->plan->tests_application);
 }
 
 static void prober_note_warm_answer(struct prober *a, const struct request_result *answer)
@@ -298,7 +298,7 @@ static void prober_warm_up(struct client *c)
 	int64_t again = NEVER;
 
 	prober_await_setup(a);
-	if (is_http && c->member == 0 && plan_start_phase(a->control->plan) >= 0)
+	if (is_http && c->member == 0 && a->control->plan->tests_application)
 		again = prober_await_port(a);
 	while (!control_warmup_is_over(a->control)) {
 		int64_t now = control_now(a->control);

@@ -170,7 +170,7 @@ static const char *recovery_caveat(const struct metric_scope *s)
 	if (s->run->v.overall == VERDICT_FAIL &&
 	    f->phases[s->phase].ended_by != PHASE_END_TIMEOUT)
 		return "the run failed";
-	if (strcmp(f->run->header.plan.phases[s->phase].until.kind, "served") == 0)
+	if (until_is(&f->run->header.plan.phases[s->phase].until, CONDITION_SERVED))
 		for (struct subject of = {0}; subject_next(f, &of);)
 			if (ids_caveat(f, &of))
 				return ids_caveat(f, &of);

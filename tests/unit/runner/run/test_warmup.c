@@ -136,9 +136,11 @@ LOOP_TEST(an_application_that_answers_slowly_is_no_overload, 2)
 
 	plan.phases = &steady;
 	plan.n_phases = 1;
+	plan_find_start(&plan);
 	workloads[1].ask = OPERATION_HTTP;
 	workloads[1].timeout_ns = MS(_i ? 5000 : 10000);
 	ck_assert_int_eq(settle(five_seconds, &at_ms), _i ? OVERLOADED : UNSTABLE);
 	plan.phases = NULL;
 	plan.n_phases = 0;
+	plan.tests_application = false;
 }

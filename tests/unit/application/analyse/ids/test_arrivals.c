@@ -323,6 +323,7 @@ static void await_start(void)
 {
 	k.run.header.plan.phases[0].until = (struct until_plan){
 		xstrdup("clients"), xstrdup("started"), MS(60000)};
+	plan_find_start(&k.run.header.plan);
 }
 
 LOOP_TEST(at_least_once_allows_only_the_duplicates_of_readers, 3)

@@ -332,6 +332,7 @@ TEST(a_reader_may_miss_the_ids_before_its_first_one_while_it_starts)
 	path("kt", "-a");
 	is.run.header.plan.phases = &planned;
 	is.run.header.plan.n_phases = 1;
+	plan_find_start(&is.run.header.plan);
 	is.f.phases = &phase;
 	lookup.first_sent_ns[1] = S(19);
 	FATE("10", "lost at b");
