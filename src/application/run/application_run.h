@@ -9,8 +9,8 @@
 #include "application/arrival/places.h"
 #include "application/capture/decoder.h"
 #include "application/run/client_waits.h"
-#include "runner/run/running.h"
 #include "model/plan/path.h"
+#include "runner/run/running.h"
 
 struct run_capture {
 	struct decoder *decoder; /* NULL: the plan has no `capture` */

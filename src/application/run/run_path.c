@@ -3,12 +3,13 @@
 
 #include "application/arrival/path_survey.h"
 #include "application/arrival/stage_roles.h"
+#include "application/fault/application_parts.h"
 #include "base/log.h"
 #include "base/secret.h"
 #include "base/str.h"
 #include "model/plan/path.h"
 #include "model/plan/program.h"
-#include "application/fault/application_parts.h"
+#include "base/mem.h"
 
 struct path_search {
 	struct stage_context context;
@@ -79,7 +80,8 @@ static void path_search_ignore_tools(struct path_search *s, struct running_scena
 /* Only clients of Kafka and the service of the URL count, so that a pool or proxy is not taken for the writer of a table. */
 static void path_search_name_writers(struct path_search *s, struct running_scenario *r)
 {
-	SCOPED(live_traffic_release) struct live_traffic traffic = running_copy_traffic(r);
+	SCOPED(live_traffic_release)
+	struct live_traffic traffic = running_copy_traffic(r);
 	struct ids services = {0};
 
 	traffic_list_services(&traffic, r->topology, &services);

@@ -5,8 +5,8 @@
 #define CLI_ARGUMENTS_PRODUCTS_H
 
 #include "cli/arguments/command.h"
-#include "runner/fault/heal.h"
 #include "model/plan/plan.h"
+#include "runner/fault/heal.h"
 
 struct init_ci;
 
@@ -18,8 +18,10 @@ struct cli_products {
 					 const struct client_config *client,
 					 struct err *e);
 	/* Names the cluster. Fails if the plan changes its nodes without --allow-faults. */
-	int (*confirm_external)(const struct cli *cli, const struct plan *plan, const struct topology *t, struct err *e);
-	int (*choose_external_topics)(struct cluster *c, const struct plan *plan, struct err *e);
+	int (*confirm_external)(const struct cli *cli, const struct plan *plan,
+				const struct topology *t, struct err *e);
+	int (*choose_external_topics)(struct cluster *c, const struct plan *plan,
+				      struct err *e);
 	/* Reverts what a run has left. */
 	int (*heal_external)(const char *project, heal_fn *on_step, void *arg,
 			     struct err *e);

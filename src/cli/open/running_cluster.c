@@ -170,7 +170,7 @@ int open_external(struct opened *o, const struct cli *cli, struct scenario *s,
 	has_failed = scenario_fit_adopted(cli, s, path, t, e) < 0 ||
 		     scenario_check_adopted(s, path, t, e) < 0 ||
 		     cli_products.confirm_external(cli, &s->plan, t, e) < 0 ||
-cli_products.choose_external_topics(o->cluster, &s->plan, e) < 0;
+		     cli_products.choose_external_topics(o->cluster, &s->plan, e) < 0;
 	scenario_allow_distance(s, t);
 	free(path);
 	return has_failed ? -1 : 0;

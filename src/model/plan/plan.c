@@ -3,9 +3,9 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/word_list.h"
+#include "model/cluster/topology.h"
 #include "model/plan/action.h"
 #include "model/plan/path.h"
-#include "model/cluster/topology.h"
 
 #include <strings.h>
 

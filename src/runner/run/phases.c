@@ -16,8 +16,8 @@
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
-#include "runner/fault/known_faults.h"
 #include "model/run/health.h"
+#include "runner/fault/known_faults.h"
 
 /* A greater delay of an action is noted. */
 #define LATE_NS (100 * NS_PER_MS)

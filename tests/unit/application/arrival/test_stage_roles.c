@@ -75,8 +75,8 @@ LOOP_TEST(roles_are_decided_before_a_fault_that_precedes_the_start, 2)
 		[2] = {.until = {.kind = clients, .want = started}}};
 	struct plan p = {.phases = phases,
 			 .n_phases = 3,
-.workloads = arrival.plan,
-.n_workloads = 1};
+			 .workloads = arrival.plan,
+			 .n_workloads = 1};
 
 	plan_find_start(&p);
 
