@@ -21,7 +21,7 @@ phases:
   - name: second
     do:
       - burst: {workload: good, rate: 100/s, for: 1s}
-      - repeat: {every: 10s, until: {written: good}, do: [{stop: minority}]}
+      - repeat: {every: 10s, until: {healthy: 5s}, do: [{stop: minority}]}
     until: {written: goood}
     expect:
       - available: {workload: good, at_least: 99%}

@@ -1,7 +1,7 @@
 # untouched_lib.sh - runs of `kchaos check` in the current folder that change no file of it and show no secret. Sourced after lib.sh.
 # The caller sets `options`. Each planted secret has MADEUP in it.
 # shellcheck shell=bash disable=SC2154
-readonly applications=$top/tests/data/applications
+applications=$top/tests/data/applications
 export CI=true GITHUB_ACTIONS=true GITHUB_STEP_SUMMARY=$work/summary.out
 
 # Names, owners, modes, times and contents.

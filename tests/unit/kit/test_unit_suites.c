@@ -5,8 +5,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#define FIRST  "tests/unit/runner/report/ci/test_github.c"
-#define SECOND "tests/unit/runner/run/test_phases.c"
+#define FIRST  "tests/unit/report/ci/test_github.c"
+#define SECOND "tests/unit/run/test_phases.c"
 
 static struct unit_suites all;
 
@@ -96,9 +96,9 @@ TEST(an_empty_loop_and_settings_without_a_test_are_mistakes)
 	unit_suites_make(&all, entries, ARRAY_LEN(entries));
 	ck_assert_str_eq(
 		strbuf_text(&all.mistakes),
-		"tests/unit/runner/report/ci/test_github.c:1: the loop of t is empty\n"
-		"tests/unit/runner/report/ci/test_github.c:2: no test follows this SUITE()\n"
-		"tests/unit/runner/run/test_phases.c:3: no test follows this SUITE()\n");
+		"tests/unit/report/ci/test_github.c:1: the loop of t is empty\n"
+		"tests/unit/report/ci/test_github.c:2: no test follows this SUITE()\n"
+		"tests/unit/run/test_phases.c:3: no test follows this SUITE()\n");
 }
 
 static bool is_set_up;

@@ -172,3 +172,28 @@ TEST(a_wait_lasts_until_no_reassignment_is_listed)
 			 -1);
 	ck_assert_int_eq(why.code, CODE_IN_VAIN);
 }
+
+static int load_looks, load_first_looks;
+
+static bool holds_at_third_look(UNUSED void *arg, const char *kind, const char *want,
+				bool is_first, UNUSED struct strbuf *seen)
+{
+	ck_assert_str_eq(kind, "served");
+	ck_assert_str_eq(want, "all");
+	load_first_looks += is_first;
+	return ++load_looks == 3;
+}
+
+TEST(a_wait_for_clients_asks_the_run_and_needs_one)
+{
+	struct action_plan a = {.kind = (char[]){"wait"}};
+
+	params_set(&a.params, "served", "all", 0);
+	ck_assert_int_eq(action_possible(&ctx, &a, &why), -1);
+	params_release(&a.params);
+	ck_assert_int_eq(why.code, CODE_NESTING);
+	ctx.load_holds = holds_at_third_look;
+	ck_assert_int_eq(act("wait", (struct given[]){{"served", "all", 0}, {"timeout", "", 10 * NS_PER_S}, {NULL, NULL, 0}}), 0);
+	ck_assert_int_eq(load_looks, 3);
+	ck_assert_int_eq(load_first_looks, 1);
+}
