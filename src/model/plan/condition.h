@@ -24,23 +24,23 @@ enum condition_source {
 /* clang-format off */
 #define WAIT_CONDITIONS(X) \
 	X(ISR, VIEW, "isr", TEXT, nullptr, \
-	  "full, or the minimum number of in-sync replicas, for every partition of the scenario's topics") \
+	  "full, or the fewest in-sync replicas, for every partition of the scenario's topics") \
 	X(QUORUM, VIEW, "quorum", CHOICE, "present|absent", \
 	  "whether there is an active controller") \
 	X(LEADERS, VIEW, "leaders", CHOICE, "preferred|present", \
-	  "preferred: every partition of the scenario's topics is led by its preferred replica; present: every partition has a leader") \
+	  "every partition of the scenario's topics has its preferred leader, or any") \
 	X(NODES, VIEW, "nodes", CHOICE, "up|in-sync", \
 	  "up: every node responds; in-sync: also, every voter has the whole metadata log, and the ISR is full") \
 	X(REASSIGNMENTS, CONTROLLER, "reassignments", CHOICE, "done", \
-	  "done: the active controller lists no reassignment in progress, of any topic") \
+	  "no topic has a reassignment in progress") \
 	X(SERVED, LOAD, "served", TEXT, nullptr, \
-	  "all, or the name of a workload: clients are available again, without an open outage; `all` ignores producers with acks=0") \
+	  "all, or a workload: its clients are available again; `all` ignores producers with acks=0") \
 	X(WRITTEN, LOAD, "written", TEXT, nullptr, \
-	  "name of a workload with `records`: it has sent all its records and received every acknowledgement") \
+	  "a workload with `records`: all are sent and acknowledged") \
 	X(TRAFFIC, OFFSETS, "traffic", TEXT, nullptr, \
-	  "any, all, or a topic of your application: it has got a record since the wait began; all: each topic that got one earlier in the run") \
+	  "any, all, or a topic of yours: it got a record during the wait; all: each that got one earlier") \
 	X(CAUGHT_UP, OFFSETS, "caught_up", TEXT, nullptr, \
-	  "all, or a consumer group of your application: it has committed the records that were written when the wait began")
+	  "all, or a group of yours: it has committed what was written before the wait")
 
 /* Only a phase waits for these, because the verdict judges how it ended. */
 #define CONDITIONS(X) WAIT_CONDITIONS(X) \

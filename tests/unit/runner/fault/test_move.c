@@ -193,7 +193,10 @@ TEST(a_wait_for_clients_asks_the_run_and_needs_one)
 	params_release(&a.params);
 	ck_assert_int_eq(why.code, CODE_NESTING);
 	ctx.load_holds = holds_at_third_look;
-	ck_assert_int_eq(act("wait", (struct given[]){{"served", "all", 0}, {"timeout", "", 10 * NS_PER_S}, {NULL, NULL, 0}}), 0);
+	ck_assert_int_eq(act("wait", (struct given[]){{"served", "all", 0},
+						      {"timeout", "", 10 * NS_PER_S},
+						      {NULL, NULL, 0}}),
+			 0);
 	ck_assert_int_eq(load_looks, 3);
 	ck_assert_int_eq(load_first_looks, 1);
 }
