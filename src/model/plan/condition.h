@@ -30,7 +30,7 @@ enum condition_source {
 	X(LEADERS, VIEW, "leaders", CHOICE, "preferred|present", \
 	  "every partition of the scenario's topics has its preferred leader, or any") \
 	X(NODES, VIEW, "nodes", CHOICE, "up|in-sync", \
-	  "up: every node responds; in-sync: also, every voter has the whole metadata log, and the ISR is full") \
+	  "up: every node responds; in-sync: also, every voter has caught up, and the ISR is full") \
 	X(REASSIGNMENTS, CONTROLLER, "reassignments", CHOICE, "done", \
 	  "no topic has a reassignment in progress") \
 	X(SERVED, LOAD, "served", TEXT, nullptr, \
@@ -45,7 +45,7 @@ enum condition_source {
 /* Only a phase waits for these, because the verdict judges how it ended. */
 #define CONDITIONS(X) WAIT_CONDITIONS(X) \
 	X(CLIENTS, PART, "clients", CHOICE, "served|started", \
-	  "served: the clients that the capture has seen write and fetch again, and watched groups commit; started: their groups have committed, and no client or topic was new for 5 s") \
+	  "served: captured clients write and fetch again, and watched groups commit; started: their groups have committed, and no client or topic was new for 5 s") \
 	X(RESTARTED, PART, "restarted", TEXT, nullptr, \
 	  "with `healthy`: all brokers, or this many, have restarted or are replaced") \
 	X(HEALTHY, PART, "healthy", DURATION, nullptr, \
