@@ -304,7 +304,7 @@ static int deploy_application(struct action_ctx *ctx, const struct action_plan *
 	return rc;
 }
 
-int undo_second_instance(struct undo_job *job, struct err *e)
+static int undo_second_instance(struct undo_job *job, struct err *e)
 {
 	int rc = job->node ? second_instance_remove(job->cluster, job->node, e)
 			   : undo_damaged(job, e);
@@ -333,3 +333,5 @@ static const struct action_row deploy_row = {
 	.on_cluster = deploy_application,
 };
 ACTION_REGISTER(deploy_row)
+
+REGISTER_ROW(undo_rows, UNDO_SECOND_INSTANCE, .revert = undo_second_instance)

@@ -6,7 +6,6 @@
 #include "application/stores/script.h"
 #include "base/mem.h"
 #include "runner/fault/job.h"
-#include "runner/fault/stored.h"
 #include "runner/fault/undo.h"
 
 #define SCRIPT_NS (15 * NS_PER_S)
@@ -167,7 +166,7 @@ static void database_report_bypass(struct undo_job *job, const struct database *
 		job->effect->flags |= EFFECT_BYPASSED;
 }
 
-int undo_database(struct undo_job *job, struct err *e)
+static int undo_database(struct undo_job *job, struct err *e)
 {
 	const char *detail = job->undo_entry->detail;
 	struct database d = {job->cluster, job->node,
@@ -199,7 +198,7 @@ int undo_database(struct undo_job *job, struct err *e)
 			: "restart it");
 }
 
-void database_repair(const struct undo_entry *entry, struct strbuf *out)
+static void database_repair(const struct undo_entry *entry, struct strbuf *out)
 {
 	size_t kind = (size_t)undo_detail_num(entry->detail, "kind", -1);
 
@@ -266,3 +265,5 @@ static const struct action_row fail_database_row = {
 	.node = fail_database_node,
 };
 ACTION_REGISTER(fail_database_row)
+
+REGISTER_ROW(undo_rows, UNDO_DATABASE, .revert = undo_database, .repair = database_repair)

@@ -7,14 +7,6 @@
 #include "runner/fault/stored.h"
 #include "runner/fault/undo.h"
 
-typedef int undo_fn(struct undo_job *job, struct err *e);
-
-static undo_fn *const undo_functions[UNDO_COUNT] = {
-#define UNDO_FUNCTION(id, name, function, repair) [UNDO_##id] = (function),
-	UNDOS(UNDO_FUNCTION)
-#undef UNDO_FUNCTION
-};
-
 struct healing {
 	struct cluster *cluster;
 	struct journal *journal;
@@ -62,7 +54,7 @@ static int heal_call_undo(struct healing *h, struct undo_job *job, struct err *e
 	else if (n && cluster_inspect(h->cluster, n, &job->before, e) < 0)
 		rc = -1;
 	else
-		rc = n && !job->before.exists ? 0 : undo_functions[in->undo](job, e);
+		rc = n && !job->before.exists ? 0 : undo_rows[in->undo].revert(job, e);
 	if (rc == 0 || !host)
 		return rc;
 	if (cluster_engine_is_away(e))

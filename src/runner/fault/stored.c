@@ -5,12 +5,6 @@
 
 #define SHUTDOWN_NS (20 * NS_PER_S)
 
-static repair_fn *const repair_functions[UNDO_COUNT] = {
-#define UNDO_REPAIR(id, name, function, repair) [UNDO_##id] = (repair),
-	UNDOS(UNDO_REPAIR)
-#undef UNDO_REPAIR
-};
-
 /* An entry without a node is stored by all Kafka nodes. */
 static bool node_stores_entry(const struct node *n, const struct undo_entry *in)
 {
@@ -47,8 +41,8 @@ static char *entry_repair(const struct cluster *c, const struct undo_entry *in)
 	const char *name = topology_name(cluster_topology(c), in->node);
 	struct strbuf text = STRBUF_INIT;
 
-	if (repair_functions[in->undo])
-		repair_functions[in->undo](in, &text);
+	if (undo_rows[in->undo].repair)
+		undo_rows[in->undo].repair(in, &text);
 	if (text.len && name)
 		strbuf_addf(&text, " (in service %s)", name);
 	return text.len ? strbuf_detach(&text) : NULL;

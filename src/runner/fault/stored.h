@@ -25,8 +25,4 @@ void stored_warn_orphan(const struct cluster *c, const struct undo_entry *in);
 /* Fails if Kafka's data outlives the run. `what`: "a record cannot be taken back; to write it nevertheless, ...". */
 int stored_check_irreversible(struct cluster *c, const char *what, struct err *e);
 
-/* The column `repair` of UNDOS. Each appends nothing if this entry is not stored. */
-typedef void repair_fn(const struct undo_entry *entry, struct strbuf *out);
-repair_fn config_repair, database_repair, replicas_repair, command_repair, log_dir_repair;
-
 #endif

@@ -254,3 +254,15 @@ int undo_join_network(struct undo_job *job, struct err *e)
 	strbuf_release(&did);
 	return rc;
 }
+
+int undo_of_product(struct undo_job *job, struct err *e)
+{
+	return err_set(
+		e, CODE_NOT_HEALED,
+		"this build cannot revert '%s'; run 'kchaos heal' of a complete build",
+		undo_name(job->undo_entry->undo));
+}
+
+struct undo_row undo_rows[UNDO_COUNT] = {
+#define UNDO_ROW(id, name, function, repair) [UNDO_##id] = {function, repair},
+	UNDOS(UNDO_ROW)};

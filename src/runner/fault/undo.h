@@ -35,6 +35,16 @@ struct undo_job {
 UNDOS(UNDO_DECLARE)
 #undef UNDO_DECLARE
 
+/* Each appends nothing if this entry is not stored. */
+typedef void repair_fn(const struct undo_entry *entry, struct strbuf *out);
+repair_fn config_repair, replicas_repair, command_repair, log_dir_repair;
+
+/* The functions of UNDOS. */
+extern struct undo_row {
+	int (*revert)(struct undo_job *job, struct err *e);
+	repair_fn *repair;
+} undo_rows[UNDO_COUNT];
+
 /* "node 2 (kafka2) unpaused", appended to job->text. */
 void undo_append_text(struct undo_job *job, const char *fmt, ...) PRINTF_LIKE(2, 3);
 
