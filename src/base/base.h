@@ -54,6 +54,14 @@ static inline const char *environment_get(const char *name)
 	return getenv(name); /* NOLINT(concurrency-mt-unsafe) */
 }
 
+/* The same, but NULL also if it is empty. */
+static inline const char *environment_text(const char *name)
+{
+	const char *value = environment_get(name);
+
+	return value && *value ? value : nullptr;
+}
+
 static inline double ns_to_s(int64_t ns)
 {
 	return (double)ns / (double)NS_PER_S;

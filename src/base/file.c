@@ -222,3 +222,12 @@ char *path_from_folder(const char *dir, const char *path)
 	free(to);
 	return way;
 }
+
+bool folder_has(const char *dir, const char *name)
+{
+	char *path = path_join(dir, name);
+	bool has = file_exists(path);
+
+	free(path);
+	return has;
+}

@@ -44,4 +44,6 @@ void file_each_open(void (*fn)(void *arg, int fd), void *arg);
 /* The directory part ("." when there is none). Caller frees. */
 char *path_dir(const char *path);
 
+bool folder_has(const char *dir, const char *name);
+
 #endif

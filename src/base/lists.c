@@ -115,3 +115,11 @@ void pair_list_release(struct pair_list *l)
 	free(l->items);
 	*l = (struct pair_list){0};
 }
+
+bool words_mention(const struct text_list *words, const char *part)
+{
+	for (size_t i = 0; i < words->len; i++)
+		if (strstr(words->items[i], part))
+			return true;
+	return false;
+}

@@ -41,4 +41,7 @@ void pair_list_copy(struct pair_list *to, const struct pair_list *from);
 bool pair_list_carries(const struct pair_list *l, const char *label /* or NULL */);
 void pair_list_release(struct pair_list *l);
 
+/* Is `part` in one of them? */
+bool words_mention(const struct text_list *words, const char *part);
+
 #endif

@@ -75,3 +75,10 @@ void sort_nearly(void *base, size_t n, size_t size, compare_fn *cmp)
 		sort_merge_runs(&s, mid & (mid - 1), mid, n);
 	spill_free(s.spare);
 }
+
+int int64_compare(const void *x, const void *y)
+{
+	int64_t a = *(const int64_t *)x, b = *(const int64_t *)y;
+
+	return (a > b) - (a < b);
+}

@@ -14,4 +14,6 @@ typedef int compare_fn(const void *a, const void *b);
 
 void sort_nearly(void *base, size_t n, size_t size, compare_fn *cmp);
 
+int int64_compare(const void *x, const void *y);
+
 #endif

@@ -272,3 +272,8 @@ const char *str_nearest(const char *text, const void *rows, size_t n, size_t str
 	}
 	return found;
 }
+
+bool str_equal(const char *a, const char *b)
+{
+	return a && b ? strcmp(a, b) == 0 : a == b;
+}

@@ -47,4 +47,7 @@ unsigned str_distance(const char *a, const char *b, unsigned limit);
  */
 const char *str_nearest(const char *text, const void *rows, size_t n, size_t stride);
 
+/* Both may be NULL. */
+bool str_equal(const char *a, const char *b);
+
 #endif

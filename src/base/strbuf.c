@@ -103,3 +103,10 @@ char *strbuf_detach(struct strbuf *b)
 	*b = (struct strbuf){.max = b->max};
 	return text;
 }
+
+void strbuf_wipe(struct strbuf *b)
+{
+	if (b->buf)
+		mem_wipe(b->buf, b->cap);
+	strbuf_release(b);
+}

@@ -40,4 +40,7 @@ const char *strbuf_text(const struct strbuf *b);
 /* Hands the text over (never NULL); the buffer is empty afterwards. Caller frees. */
 char *strbuf_detach(struct strbuf *b);
 
+/* Overwrites a secret, and releases it. */
+void strbuf_wipe(struct strbuf *b);
+
 #endif

@@ -11,16 +11,9 @@ static const char *const bundles[] = {
 	"/etc/ssl/ca-bundle.pem",                            /* SUSE */
 };
 
-static const char *path_from_variable(const char *name)
-{
-	const char *path = environment_get(name);
-
-	return path && *path ? path : NULL;
-}
-
 const char *system_ca_file(void)
 {
-	const char *chosen = path_from_variable("SSL_CERT_FILE");
+	const char *chosen = environment_text("SSL_CERT_FILE");
 
 	if (chosen)
 		return path_is_file(chosen) ? chosen : NULL;
@@ -32,12 +25,12 @@ const char *system_ca_file(void)
 
 const char *system_ca_folder(void)
 {
-	return path_from_variable("SSL_CERT_DIR");
+	return environment_text("SSL_CERT_DIR");
 }
 
 const char *system_ca_file_for_openssl(void)
 {
-	if (path_from_variable("SSL_CERT_FILE") || system_ca_folder() ||
+	if (environment_text("SSL_CERT_FILE") || system_ca_folder() ||
 	    path_is_dir(X509_get_default_cert_dir()))
 		return NULL;
 	return system_ca_file();

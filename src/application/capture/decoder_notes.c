@@ -1,15 +1,11 @@
 /* decoder_notes.c - where the decoder puts what it has learned. */
 #include "application/capture/decoder_parts.h"
 #include "base/mem.h"
+#include "base/str.h"
 
 /* Notes are joined over gaps that are well below a pause, and written after a few seconds. */
 #define NOTE_GAP_NS    (500 * NS_PER_MS)
 #define NOTE_LENGTH_NS (5 * NS_PER_S)
-
-bool optional_texts_equal(const char *a, const char *b)
-{
-	return a && b ? strcmp(a, b) == 0 : a == b;
-}
 
 /* ---- notes ---- */
 
@@ -54,8 +50,7 @@ void connection_note_span(struct followed_connection *c, struct capture_note not
 		struct capture_note *open = &c->open[i];
 
 		if (open->kind != note.kind || open->request != note.request ||
-		    open->value != note.value ||
-		    !optional_texts_equal(open->name, note.name))
+		    open->value != note.value || !str_equal(open->name, note.name))
 			continue;
 		if (note.at_ns - open->until_ns > NOTE_GAP_NS ||
 		    open->until_ns - open->at_ns > NOTE_LENGTH_NS) {

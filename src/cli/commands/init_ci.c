@@ -337,19 +337,11 @@ static size_t ci_count_name_parts(const char *name)
 	}
 }
 
-/* NULL: not set, or empty. */
-static const char *ci_variable(const char *name)
-{
-	const char *value = environment_get(name);
-
-	return value && *value ? value : NULL;
-}
-
 /* In the text itself, because a pull request from a fork gets no variables. A release ships the job with its own. */
 static int ci_name_action(struct init_ci *ci, struct strbuf *github, struct err *e)
 {
-	const char *repository = ci_variable("KCHAOS_REPOSITORY");
-	const char *version = ci_variable("KCHAOS_VERSION");
+	const char *repository = environment_text("KCHAOS_REPOSITORY");
+	const char *version = environment_text("KCHAOS_VERSION");
 	const char *text = strbuf_text(github), *path = strstr(text, ACTION_PATH);
 	const char *begin = path, *ref;
 	struct strbuf named = STRBUF_INIT;

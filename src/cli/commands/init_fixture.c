@@ -77,20 +77,11 @@ static int fixture_check_options(const struct cli *cli, const struct fixture_row
 	return 0;
 }
 
-static bool fixture_folder_has(const char *dir, const char *name)
-{
-	char *path = path_join(dir, name);
-	bool exists = file_exists(path);
-
-	free(path);
-	return exists;
-}
-
 static const struct fixture_setup *fixture_find_own_setup(const struct fixture_row *row,
 							  const char *dir)
 {
 	for (size_t i = 0; i < ARRAY_LEN(row->setups) && row->setups[i].file; i++)
-		if (fixture_folder_has(dir, row->setups[i].file))
+		if (folder_has(dir, row->setups[i].file))
 			return &row->setups[i];
 	return NULL;
 }
@@ -100,7 +91,7 @@ static void fixture_adapt_import(const char *dir, const char *text, struct strbu
 {
 	const char *module = strstr(text, "kchaos_fixture import");
 
-	if (module && fixture_folder_has(dir, "__init__.py"))
+	if (module && folder_has(dir, "__init__.py"))
 		strbuf_addf(out, "%.*s.%s", (int)(module - text), text, module);
 	else
 		strbuf_addstr(out, text);
@@ -167,7 +158,7 @@ static int fixture_copy(const struct cli *cli, const struct fixture_row *row,
 	int rc = 0;
 
 	for (size_t i = 0; rc == 0 && i < n; i++)
-		rc = fixture_folder_has(dir, files[i])
+		rc = folder_has(dir, files[i])
 			     ? err_set(e, CODE_OUTPUT_TAKEN,
 				       "'%s' exists already in '%s' and is not overwritten: move it away, or choose another directory",
 				       files[i], dir)

@@ -20,28 +20,19 @@ void option_lines_release(struct option_lines *l)
 
 /* ---- topics ---- */
 
-static bool script_words_mention(const struct text_list *words, const char *text)
-{
-	for (size_t i = 0; i < words->len; i++)
-		if (strstr(words->items[i], text))
-			return true;
-	return false;
-}
-
 /* Such a topic must get the project's own settings. A script of a set-up service may create any. */
 static bool compose_may_create(const struct compose *c, const char *topic)
 {
 	for (size_t i = 0; c && i < c->n_services; i++) {
 		const struct service *s = &c->services[i];
 
-		if (script_words_mention(&s->spec.cmd, "--create") ||
-				    script_words_mention(&s->spec.entrypoint, "--create")
-			    ? script_words_mention(&s->spec.cmd, topic) ||
-				      script_words_mention(&s->spec.entrypoint, topic)
+		if (words_mention(&s->spec.cmd, "--create") ||
+				    words_mention(&s->spec.entrypoint, "--create")
+			    ? words_mention(&s->spec.cmd, topic) ||
+				      words_mention(&s->spec.entrypoint, topic)
 			    : !s->is_kafka &&
-				      (script_words_mention(&s->spec.cmd, "topic") ||
-				       script_words_mention(&s->spec.entrypoint,
-							    "topic")))
+				      (words_mention(&s->spec.cmd, "topic") ||
+				       words_mention(&s->spec.entrypoint, "topic")))
 			return true;
 	}
 	return false;

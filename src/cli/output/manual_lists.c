@@ -1,6 +1,7 @@
 #include "cli/output/manual_lists.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 #include "cli/arguments/usage.h"
 #include "model/plan/answer_kind.h"
 #include "model/plan/expectation.h"
@@ -156,18 +157,12 @@ struct common_keys {
 	size_t len;
 };
 
-static bool key_texts_equal(const char *a, const char *b)
-{
-	return a && b ? strcmp(a, b) == 0 : a == b;
-}
-
 /* `b` may be NULL. */
 static bool keys_are_equal(const struct field *a, const struct field *b)
 {
 	return b && a->type == b->type && a->flags == b->flags &&
-	       key_texts_equal(a->help, b->help) &&
-	       key_texts_equal(a->fallback, b->fallback) &&
-	       key_texts_equal(a->choices, b->choices);
+	       str_equal(a->help, b->help) && str_equal(a->fallback, b->fallback) &&
+	       str_equal(a->choices, b->choices);
 }
 
 static const struct field *common_keys_find(const struct common_keys *common,

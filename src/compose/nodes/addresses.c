@@ -2,13 +2,8 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "compose/nodes/replacing.h"
 #include "compose/port_reservation.h"
-
-static bool is_loopback(const char *host)
-{
-	return strcmp(host, "localhost") == 0 || str_starts(host, "127.") ||
-	       strcmp(host, "::1") == 0;
-}
 
 /* The published row of a port inside the container, or NULL. */
 static const struct port_map *published(const struct kafka_node *n, int port)
@@ -279,7 +274,7 @@ static bool check_replication(struct node_set *set, const struct kafka_node *n)
 	const char *name = kafka_node_replication(n);
 	const struct listener *l = listeners_find(&n->advertised, name);
 
-	if (!l || !is_loopback(l->host) || is_in_hosts_network(n) ||
+	if (!l || !host_is_loopback(l->host) || is_in_hosts_network(n) ||
 	    !has_other_broker(set, n))
 		return true;
 	diags_report(set->diags, CODE_KAFKA_LISTENERS,

@@ -2,6 +2,7 @@
 
 #include "base/file.h"
 #include "base/label_names.h"
+#include "base/lists.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/word_list.h"
@@ -104,14 +105,6 @@ bool words_follow(const struct text_list *words, const char *first, const char *
 	for (size_t i = 1; i < words->len; i++)
 		if (strcmp(path_last(words->items[i - 1]), first) == 0 &&
 		    strcmp(words->items[i], second) == 0)
-			return true;
-	return false;
-}
-
-bool words_mention(const struct text_list *words, const char *part)
-{
-	for (size_t i = 0; i < words->len; i++)
-		if (strstr(words->items[i], part))
 			return true;
 	return false;
 }

@@ -76,9 +76,6 @@ bool service_add_script_words(const struct service *s, const char *word,
 /* Is `second` right behind `first`, which may have a path? */
 bool words_follow(const struct text_list *words, const char *first, const char *second);
 
-/* Has one of the words this part? */
-bool words_mention(const struct text_list *words, const char *part);
-
 /* "kafka-topics" for "/usr/bin/kafka-topics.sh"; NULL: the word is none of Kafka's tools for clients. */
 const char *kafka_tool_of(const char *word);
 

@@ -18,11 +18,6 @@ enum {
 
 #define JAAS_OPTION "-Djava.security.auth.login.config="
 
-static bool protocol_has_tls(enum security_protocol p)
-{
-	return p == SECURITY_SSL || p == SECURITY_SASL_SSL;
-}
-
 /* "listener.name.client." Caller frees. */
 static char *listener_prefix(const char *name)
 {
@@ -133,7 +128,7 @@ static void add_secure_entrance(struct replacing *x, const struct old_broker *b,
 {
 	int n = (int)x->n_entrances++;
 	/* By this end of a name, the image knows that it shall look for the stores. */
-	const char *end = protocol_has_tls(l->protocol) &&
+	const char *end = security_has_tls(l->protocol) &&
 					  settings_find(&b->settings,
 							"ssl.keystore.filename")
 				  ? "SSL"
@@ -145,7 +140,7 @@ static void add_secure_entrance(struct replacing *x, const struct old_broker *b,
 		.host_name = xasprintf("HOSTSECURE%d%s", n, end),
 		.port = SECURE_PORT + n,
 		.host_port = SECURE_HOST_PORT + n,
-		.relay_port = protocol_has_tls(l->protocol) ? RELAY_PORT + 10 * n : 0};
+		.relay_port = security_has_tls(l->protocol) ? RELAY_PORT + 10 * n : 0};
 }
 
 static void find_secure_entrance(struct replacing *x, const struct old_broker *b,

@@ -5,6 +5,7 @@
 #include "base/file.h"
 #include "base/mem.h"
 #include "base/secret.h"
+#include "base/strbuf.h"
 #include "base/utf8.h"
 #include "docker/json.h"
 #include "docker/web_client.h"
@@ -17,13 +18,6 @@
 #define BLANKS              " \t\r\n"
 
 enum { LIFETIME_MAX_S = 24 * 3600 };
-
-static void oauth_wipe(struct strbuf *b)
-{
-	if (b->buf)
-		mem_wipe(b->buf, b->cap);
-	strbuf_release(b);
-}
 
 /* NULL: it is no JSON. The parser's message would quote the text. */
 static json_t *oauth_parse_json(const char *text, size_t len)
@@ -57,7 +51,7 @@ static int64_t oauth_jwt_lifetime(const struct oauth_token *t)
 	o = oauth_parse_json(strbuf_text(&claims), claims.len);
 	expires = js_int(o, "exp");
 	json_decref(o);
-	oauth_wipe(&claims);
+	strbuf_wipe(&claims);
 	return expires > now ? expires - now : 0;
 }
 
@@ -130,7 +124,7 @@ static void oauth_add_authorization(struct strbuf *header, const struct oauth_co
 	add(&login, c->client_secret);
 	strbuf_addstr(header, "Authorization: Basic ");
 	base64_add(header, login.buf, login.len);
-	oauth_wipe(&login);
+	strbuf_wipe(&login);
 }
 
 /* Only the codes of RFC 6749 are shown: other text may repeat the request. */
@@ -222,8 +216,8 @@ static int oauth_ask_endpoint(const struct oauth_config *c, struct strbuf *answe
 	r = web_client_request(web, &q);
 	rc = oauth_check_response(&r, e);
 	strbuf_add(answer, strbuf_text(r.content), r.content->len);
-	oauth_wipe(r.content);
-	oauth_wipe(&header);
+	strbuf_wipe(r.content);
+	strbuf_wipe(&header);
 	strbuf_release(&form);
 	web_client_free(web);
 	return rc;
@@ -294,7 +288,7 @@ static int oauth_fetch(const struct oauth_config *c, char *dir, struct oauth_tok
 			     c->command ? OAUTH_COMMAND_KEY : OAUTH_URL_KEY);
 	if (rc == 0)
 		secret_add(token->value, NULL);
-	oauth_wipe(&answer);
+	strbuf_wipe(&answer);
 	return rc;
 }
 

@@ -115,13 +115,6 @@ enum keystore_result keystore_open_key(struct keystore_parts *p, const X509_SIG 
 	return key ? keystore_add_key(p, key) : KEYSTORE_UNSUPPORTED;
 }
 
-void keystore_wipe(struct strbuf *b)
-{
-	if (b->buf)
-		mem_wipe(b->buf, b->cap);
-	strbuf_release(b);
-}
-
 /* ---- to PEM ------------------------------------------------------------------------------ */
 
 /* Takes `bio`, whose memory OpenSSL wipes. NULL for an empty text. */

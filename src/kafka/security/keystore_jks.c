@@ -80,7 +80,7 @@ static bool is_password(const struct keystore_source *s)
 	strbuf_add(&content, salt, strlen(salt));
 	strbuf_add(&content, bytes, s->len - HASH);
 	hash_two(&password, content.buf, content.len, hash);
-	keystore_wipe(&password);
+	strbuf_wipe(&password);
 	strbuf_release(&content);
 	return CRYPTO_memcmp(hash, bytes + s->len - HASH, HASH) == 0;
 }
@@ -103,7 +103,7 @@ static enum keystore_result decrypt_key(const uint8_t *closed, size_t len,
 		strbuf_addch(out, (char)(closed[HASH + i] ^ hash[i % HASH]));
 	}
 	hash_two(&password, strbuf_text(out), out->len, hash);
-	keystore_wipe(&password);
+	strbuf_wipe(&password);
 	return CRYPTO_memcmp(hash, closed + HASH + n, HASH) == 0
 		       ? KEYSTORE_READ
 		       : KEYSTORE_WRONG_PASSWORD;
@@ -142,7 +142,7 @@ static enum keystore_result open_key(const uint8_t *bytes, size_t len,
 		result = keystore_add_key(out, jks_decode_key(&opened));
 	else if (result == KEYSTORE_WRONG_PASSWORD)
 		result = keystore_skip_key(out);
-	keystore_wipe(&opened);
+	strbuf_wipe(&opened);
 	X509_SIG_free(closed);
 	return result;
 }

@@ -55,7 +55,4 @@ enum keystore_result keystore_count_rounds(struct keystore_parts *p,
 enum keystore_result keystore_open_key(struct keystore_parts *p, const X509_SIG *closed,
 				       const struct keystore_source *s);
 
-/* Releases a buffer that held a secret. */
-void keystore_wipe(struct strbuf *b);
-
 #endif

@@ -206,7 +206,7 @@ enum keystore_result keystore_read_pem(const struct keystore_source *s,
 		abort(); /* out of memory */
 	result = read_blocks(bio, s, out);
 	BIO_free(bio);
-	keystore_wipe(&text);
-	keystore_wipe(&folded);
+	strbuf_wipe(&text);
+	strbuf_wipe(&folded);
 	return result;
 }

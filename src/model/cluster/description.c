@@ -1,6 +1,7 @@
 #include "model/cluster/description.h"
 
 #include "base/mem.h"
+#include "model/cluster/quorum_report.h"
 
 static void release_partition(struct described_partition *p)
 {
@@ -178,17 +179,9 @@ struct described_share described_share(const struct description *d, int32_t node
 	return s;
 }
 
-static const struct described_replica *described_leader(const struct description *d)
-{
-	for (size_t i = 0; i < d->n_replicas; i++)
-		if (d->replicas[i].is_voter && d->replicas[i].id == d->leader)
-			return &d->replicas[i];
-	return NULL;
-}
-
 int64_t described_lag(const struct description *d, const struct described_replica *r)
 {
-	const struct described_replica *l = described_leader(d);
+	const struct described_replica *l = quorum_leader(d);
 
 	if (!l || l->log_end < 0 || r->log_end < 0)
 		return -1;
@@ -197,11 +190,25 @@ int64_t described_lag(const struct description *d, const struct described_replic
 
 int64_t described_lag_ms(const struct description *d, const struct described_replica *r)
 {
-	const struct described_replica *l = described_leader(d);
+	const struct described_replica *l = quorum_leader(d);
 
 	if (!l || l->last_caught_up_wall_ms < 0 || r->last_caught_up_wall_ms < 0)
 		return -1;
 	return l->last_caught_up_wall_ms > r->last_caught_up_wall_ms
 		       ? l->last_caught_up_wall_ms - r->last_caught_up_wall_ms
 		       : 0;
+}
+
+int described_partition_compare(const void *x, const void *y)
+{
+	const struct described_partition *a = x, *b = y;
+
+	return (a->partition > b->partition) - (a->partition < b->partition);
+}
+
+int described_topic_compare(const void *x, const void *y)
+{
+	const struct described_topic *a = x, *b = y;
+
+	return strcmp(a->name, b->name);
 }

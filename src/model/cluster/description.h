@@ -139,4 +139,8 @@ int64_t described_lag(const struct description *d, const struct described_replic
 /* The same lag in milliseconds. -1: unknown. */
 int64_t described_lag_ms(const struct description *d, const struct described_replica *r);
 
+int described_partition_compare(const void *x, const void *y);
+
+int described_topic_compare(const void *x, const void *y);
+
 #endif

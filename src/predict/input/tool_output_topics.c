@@ -234,13 +234,6 @@ static int tool_topic_configs(struct tool_reader *r, struct described_topic *t,
 		       : 0;
 }
 
-static int described_partition_order(const void *x, const void *y)
-{
-	const struct described_partition *a = x, *b = y;
-
-	return (a->partition > b->partition) - (a->partition < b->partition);
-}
-
 static int tool_check_last_topic(struct tool_reader *r)
 {
 	struct described_topic *t = tool_last_topic(r);
@@ -254,7 +247,7 @@ static int tool_check_last_topic(struct tool_reader *r)
 			t->name, (long long)r->partitions_due, t->n_partitions);
 	if (t->n_partitions)
 		qsort(t->partitions, t->n_partitions, sizeof(*t->partitions),
-		      described_partition_order);
+		      described_partition_compare);
 	for (size_t i = 1; i < t->n_partitions; i++)
 		if (t->partitions[i].partition == t->partitions[i - 1].partition)
 			return tool_refuse(
@@ -446,13 +439,6 @@ int tool_topic_end(struct tool_reader *r)
 
 /* ---- all topics ---- */
 
-static int described_topic_order(const void *x, const void *y)
-{
-	const struct described_topic *a = x, *b = y;
-
-	return strcmp(a->name, b->name);
-}
-
 static bool topic_lists_min_isr(const struct described_topic *t)
 {
 	return described_config(t, kafka_setting_rows[SETTING_MIN_ISR].key) != NULL;
@@ -518,7 +504,7 @@ int tool_topics_finish(struct tool_reader *r)
 			       "%s has no topics: it must contain the output of "
 			       "'kafka-topics --describe'",
 			       r->name);
-	qsort(d->topics, d->n_topics, sizeof(*d->topics), described_topic_order);
+	qsort(d->topics, d->n_topics, sizeof(*d->topics), described_topic_compare);
 	for (size_t i = 1; i < d->n_topics; i++)
 		if (strcmp(d->topics[i].name, d->topics[i - 1].name) == 0)
 			return err_set(

@@ -1,6 +1,7 @@
 #include "predict/simulation/forecast.h"
 
 #include "base/mem.h"
+#include "base/sort.h"
 #include "model/plan/action_schedule.h"
 #include "model/run/watched.h"
 #include "predict/simulation/simulation.h"
@@ -248,13 +249,6 @@ struct draws {
 	/* [(draw * n_phases + phase) * n_workloads + workload] */
 	struct played_outage *outages;
 };
-
-static int int64_compare(const void *x, const void *y)
-{
-	int64_t a = *(const int64_t *)x, b = *(const int64_t *)y;
-
-	return (a > b) - (a < b);
-}
 
 #define UNUSUAL 0.03
 

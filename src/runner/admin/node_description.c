@@ -1,6 +1,7 @@
 #include "runner/admin/node_description.h"
 
 #include "base/mem.h"
+#include "model/cluster/description.h"
 
 enum {
 	PAGES_MOST = 1000,    /* a node may send the same one again and again */
@@ -8,20 +9,6 @@ enum {
 };
 
 /* ---- topics ---- */
-
-static int described_partition_compare(const void *x, const void *y)
-{
-	const struct described_partition *a = x, *b = y;
-
-	return (a->partition > b->partition) - (a->partition < b->partition);
-}
-
-static int described_topic_compare(const void *x, const void *y)
-{
-	const struct described_topic *a = x, *b = y;
-
-	return strcmp(a->name, b->name);
-}
 
 static void description_add_topic(struct description *d, const struct topic_row *from)
 {

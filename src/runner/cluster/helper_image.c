@@ -10,13 +10,6 @@
 
 /* ---- which image ---- */
 
-static const char *helper_variable(const char *name)
-{
-	const char *value = environment_get(name);
-
-	return value && *value ? value : NULL;
-}
-
 bool service_runs_helper(const struct service *s)
 {
 	return s->spec.image && strcmp(s->spec.image, HELPER_TAG) == 0 && s->has_build;
@@ -24,12 +17,12 @@ bool service_runs_helper(const struct service *s)
 
 const char *helper_image_named(void)
 {
-	return helper_variable("KCHAOS_HELPER_IMAGE");
+	return environment_text("KCHAOS_HELPER_IMAGE");
 }
 
 static const char *helper_chosen_base(void)
 {
-	return helper_variable("KCHAOS_HELPER_BASE");
+	return environment_text("KCHAOS_HELPER_BASE");
 }
 
 const char *helper_image_base(void)

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/shell_word.h"
+#include "base/str.h"
 #include "model/kafka/quota.h"
 #include "model/run/watched.h"
 #include "runner/admin/admin.h"
@@ -39,11 +40,6 @@ static const char *config_entity(const struct config_key *s)
 	return s->is_quota ? "client" : "topic";
 }
 
-static bool config_value_is_same(const char *a, const char *b)
-{
-	return a && b ? strcmp(a, b) == 0 : a == b;
-}
-
 static const char *config_value_text(const char *value)
 {
 	return value ? value : "not set";
@@ -66,12 +62,12 @@ static int configure_wait_value(const struct config_key *s, const char *value,
 	for (;;) {
 		if (configure_read_value(s, &seen, e) < 0)
 			return -1;
-		if (config_value_is_same(seen, value) || clock_now(&clock) >= limit_ns)
+		if (str_equal(seen, value) || clock_now(&clock) >= limit_ns)
 			break;
 		free(seen);
 		clock_sleep_until(&clock, clock_now(&clock) + POLL_NS);
 	}
-	rc = config_value_is_same(seen, value)
+	rc = str_equal(seen, value)
 		     ? 0
 		     : err_set(e, CODE_NO_EFFECT, "no effect: %s of %s '%s' is still %s",
 			       s->key, config_entity(s), s->name,
@@ -105,7 +101,7 @@ static int configure_change_key(struct action_ctx *ctx, const struct config_key 
 	char *thing = xasprintf("%s/%s", s->name, s->key), *now = NULL;
 	int rc = configure_read_value(s, &now, e);
 
-	if (rc == 0 && config_value_is_same(now, value)) {
+	if (rc == 0 && str_equal(now, value)) {
 		strbuf_addf(text, "; %s is %s already", s->key, value);
 	} else if (rc == 0) {
 		rc = override_layer_add_undo(r, ctx->journal,
@@ -268,7 +264,7 @@ static int configure_restore(struct undo_job *job, bool confirms, struct err *e)
 		s.key = slash + 1;
 	}
 	rc = slash ? configure_read_value(&s, &now, e) : undo_damaged(job, e);
-	if (rc == 0 && !config_value_is_same(now, want)) {
+	if (rc == 0 && !str_equal(now, want)) {
 		rc = confirms ? configure_set_value(&s, want, e)
 			      : admin_set_topic_config(s.cluster, s.name, s.key, want,
 						       s.timeout_ns, e);

@@ -22,15 +22,6 @@ const char *folder_kind_words(enum folder_kind kind)
 	return kind == FOLDER_RUNS ? "folder of runs" : folder_kind_names[kind];
 }
 
-static bool folder_has(const char *dir, const char *name)
-{
-	char *path = path_join(dir, name);
-	bool has = file_exists(path);
-
-	free(path);
-	return has;
-}
-
 static int folder_shorter_first(const struct dirent **a, const struct dirent **b)
 {
 	size_t x = strlen((*a)->d_name), y = strlen((*b)->d_name);

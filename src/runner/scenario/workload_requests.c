@@ -262,23 +262,13 @@ void read_request_workload(struct build *b, const struct ynode *map, const char 
 	params_release(&p);
 }
 
-static bool topic_has_producer(const struct plan *p, const char *topic)
-{
-	for (size_t i = 0; i < p->n_workloads; i++)
-		if (p->workloads[i].kind == WORKLOAD_PRODUCE &&
-		    strcmp(p->workloads[i].topic, topic) == 0)
-			return true;
-	return false;
-}
-
 void check_request_workloads(struct build *b, const struct ynode *workloads)
 {
 	for (size_t i = 0; i < b->plan->n_workloads; i++) {
 		const struct workload_plan *w = &b->plan->workloads[i];
 
 		if (w->kind == WORKLOAD_REQUEST && w->ask == OPERATION_NEW_CLIENT &&
-		    plan_topic(b->plan, w->topic) &&
-		    !topic_has_producer(b->plan, w->topic))
+		    plan_topic(b->plan, w->topic) && !plan_writes_to(b->plan, w->topic))
 			diags_report(
 				b->diags, CODE_QUESTION_UNFIT,
 				ynode_key(workloads, w->name),

@@ -1,5 +1,7 @@
 #include "runner/report/compare/interval.h"
 
+#include "base/sort.h"
+
 #include <math.h>
 #include <stdlib.h>
 
@@ -41,20 +43,13 @@ static double latency_lower_bound(int64_t reported_ns)
 	return least > 0 ? least : 0;
 }
 
-static int latency_compare(const void *a, const void *b)
-{
-	int64_t x = *(const int64_t *)a, y = *(const int64_t *)b;
-
-	return (x > y) - (x < y);
-}
-
 static void interval_widen(struct interval *i, int64_t *over_time, size_t n)
 {
 	size_t cut = n / 10;
 
 	if (n == 0)
 		return;
-	qsort(over_time, n, sizeof(*over_time), latency_compare);
+	qsort(over_time, n, sizeof(*over_time), int64_compare);
 	i->lo = fmin(i->lo, (double)over_time[cut]);
 	i->hi = fmax(i->hi, (double)over_time[n - 1 - cut]);
 }
