@@ -14,6 +14,7 @@ set -uo pipefail
 export LIBRARIES
 readonly api=(--url http://api:8080/ --body '{"id": "{id}", "account": 1}') records=(--topic orders --body '{id}')
 readonly services=(--compose kafka.yaml --compose services.yaml)
+kafka=kchaos/kafka:$(cat "$top/compose/image/VERSION")
 
 # copy NAME [VARIABLE=VALUE...] : that application into the current folder, with a broker
 copy() { cp -R "$applications/$1/." "$applications/stores/kafka.yaml" . && printf '%s\n' "${@:2}" >.env; }
@@ -33,7 +34,7 @@ prepare() {
 	stores) prepare_stores stores 'worker.py billing retry invoices' 'worker.py shipping retry отправки' &&
 		cp -R "$work/stores-project/." . && options=("${services[@]}" "${records[@]}") ;;
 	steps) copy steps && options=(--compose kafka.yaml --compose cold.yaml "${records[@]}") ;;
-	shapes) copy shapes && mkdir journal && options=(--compose confluent.yaml "${records[@]}") ;;
+	shapes) copy shapes && mkdir journal && options=(--compose confluent.yaml --image "$kafka" "${records[@]}") ;;
 	designs)
 		copy designs API=outbox BILLING=bill-once && "$applications/databases.sh" postgres &&
 			"$applications/compile.sh" "$applications/designs" "$PWD" spring && options=(--url http://api:8080/orders --body '{"id": "{id}"}')
@@ -45,8 +46,8 @@ prepare() {
 		;;
 	zookeeper-shop)
 		cp -R "$applications/$1/." . && cp "$top/compose/shop/Shop.base64" api/ &&
-			printf '%s\n' SHOP_BROKER=kafka:9092 "SHOP_BASE=kchaos/kafka:$(cat "$top/compose/image/VERSION")" >.env &&
-			options=(--url http://api:8080/orders --body 'order {id}')
+			printf '%s\n' SHOP_BROKER=kafka:9092 "SHOP_BASE=$kafka" >.env &&
+			options=(--image "$kafka" --url http://api:8080/orders --body 'order {id}')
 		;;
 	connect)
 		cp -R "$top/compose/connect/." . && echo POSTGRES_IMAGE=kchaos/test-postgres:1 >.env && "$applications/databases.sh" postgres &&
