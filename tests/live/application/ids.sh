@@ -1,7 +1,7 @@
 #!/bin/bash
 # The ids of requests are followed through a topic to a container. A shop with planted bugs fails with its own counts,
 # its correct twin passes, and stages that show nothing are inconclusive.
-# Covers: src/application/arrival/ src/application/run/run_arrivals
+# Covers: src/application/arrival/ src/application/run/run_arrivals src/application/run/part
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Shipped scenarios on three processes without Docker give the results that they have on containers.
 # Covers: src/external/cluster/ src/runner/observe/quorum_relay src/runner/scenario/external
-# Covers: src/external/cli/external
+# Covers: src/external/cli/external src/external/run/part
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -2,7 +2,7 @@
 # The job that `init --template ci` writes for a project with ZooKeeper, as it stands, in a clone at another path.
 # JOB is github or gitlab. VARIANTS: green, red (a planted bug), and for gitlab reach (who is refused by that daemon).
 # ARCHIVE and KCHAOS_IMAGE name an archive and an image that are built already.
-# Covers: .github/actions/ docs/ci/ src/cli/commands/init_ci src/runner/cluster/reach
+# Covers: .github/actions/ docs/ci/ src/cli/commands/init_ci src/runner/cluster/reach src/application/cli/check_job
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -10,7 +10,7 @@ import parts
 WITHOUT_CLUSTER = (
     *(f"src/{module}/" for module in ("base", "cli/arguments", "cli/help", "cli/output", "compose", "model", "runner/advice", "runner/scenario")),
     *(f"src/{product}/{part}/" for product in ("runner", "application", "external") for part in ("analyse", "expect", "report")),
-    *(f"src/predict/{part}" for part in ("check/", "cli/cmd_plan.c", "input/", "report/", "simulation/", "what_if/")),
+    *(f"src/predict/{part}" for part in ("check/", "cli/cmd_plan.c", "cli/schemas.c", "input/", "report/", "simulation/", "what_if/")),
     *(f"src/cli/commands/cmd_{name}.c" for name in ("analyse", "compare", "completion", "explain", "init", "manual", "report",
                                                     "schema", "validate")),
     "src/cli/commands/help.c", "src/cli/commands/init_fit.c", "src/cli/open/latest_runs.c", "src/cli/open/peculiar_files.c",
