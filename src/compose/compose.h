@@ -31,7 +31,6 @@ struct compose_opts {
 	const struct text_list *more_files;
 	/* Adds the "NAME=value" of an image that is on this machine. NULL: images are not asked. */
 	void (*image_env)(const char *image, struct text_list *out);
-	bool no_environment; /* only `variables` and .env count, as for the file of a finished run */
 	const char *image; /* of Kafka nodes, instead of the file's; NULL */
 	/* of the file's Kafka; NULL: it runs as it is */
 	const struct replace_plan *replace;

@@ -244,8 +244,7 @@ static const char *find_merged(struct compose *c, const struct file_scope *s,
 		text_list_copy(&c->merged, opts->more_files);
 		return NULL;
 	}
-	if (!c->no_environment)
-		compose_files_of_variable(c, outer ? outer : s->shown_dir, &named);
+	compose_files_of_variable(c, outer ? outer : s->shown_dir, &named);
 	if (named.len)
 		path = real_path(named.items[0]);
 	is_first = path && strcmp(path, s->file) == 0;

@@ -195,7 +195,6 @@ struct compose *compose_new(const char *path, const struct compose_opts *opts)
 
 	c->client = opts->client;
 	c->image_env = opts->image_env;
-	c->no_environment = opts->no_environment;
 	c->has_hosts = opts->hosts && opts->hosts->len > 0;
 	for (size_t i = 0; opts->variables && i < opts->variables->len; i++)
 		pair_list_set(&c->given, opts->variables->item[i].name,
@@ -284,7 +283,7 @@ static const struct ynode *read_merged_tree(struct compose_reader *r, const char
 {
 	struct compose *c = r->compose;
 	bool are_named = opts->more_files && opts->more_files->len;
-	char *outer = are_named || c->no_environment ? NULL : find_outer_folder(c);
+	char *outer = are_named ? NULL : find_outer_folder(c);
 	const struct ynode *root;
 
 	if (outer)

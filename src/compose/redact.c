@@ -2,7 +2,7 @@
  * redact.c - which parts of a Compose file are harmless, and the copy that has only those.
  *
  * The copy is written from the tree, so comments and unused anchors cannot reach it, and an alias is judged where
- * it is used. `kchaos plan RUN` reads Kafka's settings from it.
+ * it is used.
  */
 #include "compose/redact.h"
 

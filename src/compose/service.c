@@ -11,7 +11,7 @@ const char *compose_variable(const struct compose *c, const char *name)
 
 	if (c->project && strcmp(name, "COMPOSE_PROJECT_NAME") == 0)
 		return c->project;
-	if (!value && !c->no_environment)
+	if (!value)
 		value = environment_get(name);
 	return value ? value : name_index_value(&c->dotenv_names, &c->dotenv, name);
 }

@@ -139,7 +139,6 @@ struct compose {
 			  * make two of them collide, so they become aliases */
 	/* variables that the caller sets: they beat the environment */
 	struct pair_list given;
-	bool no_environment;
 	struct pair_list dotenv;
 	struct name_index dotenv_names;
 	struct text_list off;              /* services without an active profile */

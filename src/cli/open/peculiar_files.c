@@ -1,9 +1,9 @@
 #include "cli/open/peculiar_files.h"
 
 #include "base/str.h"
-#include "compose/nodes/compose_settings.h"
 #include "compose/nodes/container_habits.h"
 #include "compose/nodes/settings.h"
+#include "model/run/effective_settings.h"
 #include "model/run/peculiar_setup.h"
 #include "runner/analyse/cluster/peculiarities.h"
 
@@ -55,7 +55,7 @@ static void peculiar_warn_of_roles(const struct compose *c, struct diags *out)
 	const struct topology *t = &c->topology;
 	struct effective_settings all = {0};
 
-	effective_settings_add_compose(&all, c, t);
+	effective_settings_add_setups(&all, t);
 	for (enum setting_id id = 0; id < SETTINGS_WITH_KEY; id++) {
 		struct peculiarity p = peculiarity_of_written_setting(&all, t, id);
 

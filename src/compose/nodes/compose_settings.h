@@ -20,10 +20,4 @@ void compose_settings_read(struct compose_settings *out, const struct compose *c
 			   const struct topology *t);
 void compose_settings_release(struct compose_settings *s);
 
-/* Its two parts. The caller frees the traits. */
-void effective_settings_add_compose(struct effective_settings *s, const struct compose *c,
-				    const struct topology *t);
-struct node_traits *compose_node_traits(const struct compose *c,
-					const struct topology *t);
-
 #endif

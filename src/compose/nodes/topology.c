@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "compose/nodes/addresses.h"
+#include "compose/nodes/log_dir_settings.h"
 #include "compose/nodes/old_kafka.h"
 #include "compose/nodes/quorum.h"
 #include "compose/nodes/security.h"
@@ -193,6 +194,38 @@ static void set_advertised_hostname(struct node_set *set, const struct kafka_nod
 		s->spec.hostname = xstrdup(s->name);
 }
 
+static bool node_is_initial_voter(const struct kafka_node *n)
+{
+	const char *text = kafka_node_setting(n, "initial.controllers", nullptr);
+	SCOPED(voters_release) struct voters voters = {};
+
+	if (!text || !initial_voters_parse(text, &voters))
+		return false;
+	for (size_t i = 0; i < voters.len; i++)
+		if (voters.items[i].id == n->id)
+			return true;
+	return false;
+}
+
+static struct node_setup kafka_node_setup(const struct kafka_node *n)
+{
+	struct node_setup setup = {
+		.is_known = true,
+		.stop_grace_ns = spec_stop_timeout_s(&n->service->spec) * NS_PER_S,
+		.is_initial_voter = node_is_initial_voter(n),
+		.keeps_logs_in_tmpfs = service_keeps_logs_in_tmpfs(n->service),
+	};
+	const char *key;
+
+	for (size_t i = 0; (key = node_setup_key(i)); i++) {
+		const char *text = kafka_node_setting(n, key, nullptr);
+
+		if (text)
+			params_set(&setup.settings, key, text, 0);
+	}
+	return setup;
+}
+
 static void node_set_add_nodes(struct node_set *set, struct topology *out)
 {
 	node_set_choose_listener(set);
@@ -213,6 +246,7 @@ static void node_set_add_nodes(struct node_set *set, struct topology *out)
 			check_one_container(set, n);
 			check_numbers(set, n);
 			set_advertised_hostname(set, n);
+			node->setup = kafka_node_setup(n);
 		}
 		node->listens = kafka_node_listens(n);
 		if (n->roles & ROLE_BROKER)

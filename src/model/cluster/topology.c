@@ -26,6 +26,7 @@ static void nodes_free(struct node *nodes, size_t len)
 		free(nodes[i].missing_service);
 		free(nodes[i].missing_image);
 		free(nodes[i].rack);
+		params_release(&nodes[i].setup.settings);
 	}
 	free(nodes);
 }

@@ -13,6 +13,7 @@
 #include "base/base.h"
 #include "base/lists.h"
 #include "model/cluster/hosts.h"
+#include "model/cluster/node_setup.h"
 #include "model/cluster/replacement.h"
 #include "model/kafka/security.h"
 
@@ -62,6 +63,7 @@ struct node {
 	char *missing_service, *missing_image;
 	/* broker.rack of its settings; NULL: none */
 	char *rack;
+	struct node_setup setup;
 	int32_t host; /* index in the topology's hosts; 0 when there are none */
 	/* another service in which an application may keep its results: a database, a cache, an index */
 	bool is_store;

@@ -1,5 +1,6 @@
 #include "model/failures/failover_settings.h"
 
+#include "base/mem.h"
 #include "base/str.h"
 #include "model/kafka/image_maker.h"
 #include "model/run/coordinator.h"
@@ -187,4 +188,78 @@ int64_t workload_longest_backoff_ns(const struct workload_plan *w)
 {
 	return workload_setting_ns(w, "reconnect.backoff.max.ms",
 				   w->is_java ? 1000 : 10000);
+}
+
+/* ---- traits of nodes ---- */
+
+/* 0: it is not set, or sets no limit. */
+static int64_t setup_limit(const struct node_setup *s, const char *key)
+{
+	int64_t n = 0;
+
+	return str_to_int(params_text(&s->settings, key, ""), &n) && n > 0 ? n : 0;
+}
+
+static int64_t setup_retention_ms(const struct node_setup *s)
+{
+	static const struct {
+		const char *key;
+		int64_t ms;
+	} units[] = {{"log.retention.ms", 1},
+		     {"log.retention.minutes", 60000},
+		     {"log.retention.hours", 3600000}};
+
+	for (size_t i = 0; i < ARRAY_LEN(units); i++) {
+		int64_t n = setup_limit(s, units[i].key);
+
+		if (params_get(&s->settings, units[i].key))
+			return n <= INT32_MAX ? n * units[i].ms : 0;
+	}
+	return 0;
+}
+
+/* The number of the node's rack, or else of its host's. 0: none. */
+static int node_rack_number(const struct topology *t, const struct node *n,
+			    struct text_list *racks)
+{
+	const struct host *host = topology_host(t, n);
+	const char *rack = !n->rack && host ? host->rack : n->rack;
+
+	if (!rack)
+		return 0;
+	for (size_t i = 0; i < racks->len; i++)
+		if (strcmp(racks->items[i], rack) == 0)
+			return (int)i + 1;
+	text_list_add(racks, rack);
+	return (int)racks->len;
+}
+
+struct node_traits *topology_node_traits(const struct topology *t)
+{
+	struct node_traits *traits = xcalloc(t->len + 1, sizeof(*traits));
+	bool may_have_observers = t->quorum == QUORUM_DYNAMIC && topology_voters(t) > 1;
+	SCOPED(text_list_release) struct text_list racks = {};
+
+	for (size_t i = 0; i < t->len; i++) {
+		const struct node *n = &t->nodes[i];
+		const struct node_setup *s = &n->setup;
+		const char *policy = params_text(&s->settings, "log.cleanup.policy", "");
+
+		if (!s->is_known) {
+			traits[i].grace_ns = DEFAULT_STOP_GRACE_NS;
+			continue;
+		}
+		traits[i] = (struct node_traits){
+			.grace_ns = s->stop_grace_ns,
+			.rack = node_rack_number(t, n, &racks),
+			.may_lack_vote = may_have_observers &&
+					 n->roles & ROLE_CONTROLLER &&
+					 !s->is_initial_voter,
+			.keeps_logs_in_tmpfs = s->keeps_logs_in_tmpfs,
+			.compacts = strstr(policy, "compact") != nullptr,
+			.limits_bytes = setup_limit(s, "log.retention.bytes") > 0,
+			.retention_ms = setup_retention_ms(s),
+		};
+	}
+	return traits;
 }

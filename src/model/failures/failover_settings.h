@@ -71,6 +71,9 @@ struct node_traits {
 	int64_t retention_ms;
 };
 
+/* One for each node, by its setup. Caller frees. */
+[[nodiscard]] struct node_traits *topology_node_traits(const struct topology *t);
+
 /* Kafka's defaults. */
 struct failover_settings failover_settings_of(enum kafka_series series);
 

@@ -214,6 +214,30 @@ void effective_settings_add_image(struct effective_settings *s, const struct top
 	}
 }
 
+static void add_node_setup(struct effective_settings *s, const struct node *n)
+{
+	struct setting_change c = {.node = n->id, .roles = n->roles, .from_ns = AT_START};
+
+	for (c.id = 0; c.id < SETTINGS_WITH_KEY; c.id++) {
+		const char *text = params_text(&n->setup.settings,
+					       kafka_setting_rows[c.id].key, nullptr);
+
+		if (text)
+			c.to = kafka_setting_parse(c.id, text, SOURCE_COMPOSE);
+		else
+			c.to = (struct setting_value){kafka_setting_default(c.id),
+						      SOURCE_DEFAULT};
+		effective_settings_add(s, c);
+	}
+}
+
+void effective_settings_add_setups(struct effective_settings *s, const struct topology *t)
+{
+	for (size_t i = 0; i < t->len; i++)
+		if (t->nodes[i].setup.is_known)
+			add_node_setup(s, &t->nodes[i]);
+}
+
 static void add_reported_setting(struct effective_settings *s, struct setting_change c)
 {
 	const struct setting_change *last = last_setting_change(s, c.topic, c.node, c.id,

@@ -80,6 +80,10 @@ void effective_settings_add_plan(struct effective_settings *s, const struct plan
 /* Kafka's version of each node, by the tag of the image. */
 void effective_settings_add_image(struct effective_settings *s, const struct topology *t);
 
+/* What the Compose file gives the nodes, and Kafka's defaults for the rest. */
+void effective_settings_add_setups(struct effective_settings *s,
+				   const struct topology *t);
+
 /* What the cluster reported. The first report of a value counts from the start, unless an action
  * changed it before: add actions first, then descriptions in the order of time. */
 void effective_settings_add_description(struct effective_settings *s,

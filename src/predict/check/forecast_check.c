@@ -3,7 +3,6 @@
 #include "base/mem.h"
 #include "model/plan/action.h"
 #include "model/run/header.h"
-#include "predict/check/run_compose.h"
 #include "runner/analyse/cluster/peculiarities.h"
 #include "runner/analyse/findings/analysis_step.h"
 #include "runner/analyse/findings/phase_name.h"
@@ -177,17 +176,15 @@ static void note_ignored_sigterm(const struct findings *f, struct node_traits *t
 static void read_run_settings(struct forecast_check *o)
 {
 	const struct run *run = o->findings->run;
-	struct compose *c = run_compose_load(run);
 
 	o->settings.failover = failover_settings_from(&run->settings);
-	o->settings.traits = compose_node_traits(c, &run->header.topology);
+	o->settings.traits = topology_node_traits(&run->header.topology);
 	note_ignored_sigterm(o->findings, o->settings.traits);
 	o->has_settings = failover_timeouts_are_known(&o->settings.failover);
 	o->settings.failover.slowness = machine_slowness(run);
 	failover_settings_set_client(
 		&o->settings.failover,
 		params_text(&run->header.environment, "librdkafka", NULL));
-	compose_free(c);
 }
 
 static bool run_knows_min_isr(const struct run *run)

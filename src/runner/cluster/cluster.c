@@ -53,6 +53,7 @@ static struct node topology_copy_node(const struct node *n)
 			     .missing_service = xstrdup_or_null(n->missing_service),
 			     .missing_image = xstrdup_or_null(n->missing_image),
 			     .rack = xstrdup_or_null(n->rack),
+			     .setup = node_setup_copy(&n->setup),
 			     .host = n->host,
 			     .is_store = n->is_store,
 			     .connect_port = n->connect_port};

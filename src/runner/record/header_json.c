@@ -340,6 +340,17 @@ static const struct json_member endpoint_rows[] = {MEMBER(TEXT, struct address, 
 						   MEMBER_END};
 static const struct json_layout endpoint_layout = {sizeof(struct address), endpoint_rows};
 
+static const struct json_member node_setup_rows[] = {
+	MEMBER(BOOL, struct node_setup, is_known),
+	PARAMS_SHOWN(false, struct node_setup, settings, secret_shown_setting),
+	MEMBER(INT64, struct node_setup, stop_grace_ns),
+	MEMBER(BOOL, struct node_setup, is_initial_voter),
+	MEMBER(BOOL, struct node_setup, keeps_logs_in_tmpfs),
+	MEMBER_END,
+};
+static const struct json_layout node_setup_layout = {sizeof(struct node_setup),
+						     node_setup_rows};
+
 static const struct json_member topology_node_rows[] = {
 	MEMBER(INT32, struct node, id),
 	MEMBER(TEXT, struct node, name),
@@ -349,6 +360,7 @@ static const struct json_member topology_node_rows[] = {
 	PART_OF("controller", struct node, controller, &endpoint_layout),
 	MEMBER_OPTIONAL(INT32, struct node, host),
 	MEMBER(TEXT, struct node, rack),
+	PART_OPTIONAL("setup", struct node, setup, &node_setup_layout),
 	MEMBER_END,
 };
 static const struct json_layout node_layout = {sizeof(struct node), topology_node_rows};

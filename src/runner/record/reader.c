@@ -479,7 +479,6 @@ static int run_read_events(struct run *run, struct err *e)
 	}
 	event_samples_sort(s);
 	timeline_sort(&run->timeline);
-	timeline_upgrade(&run->timeline);
 	return 0;
 }
 
@@ -536,7 +535,7 @@ static int run_read_files(struct run *run, struct err *e)
 	if (run_read_header(&run->header, run->dir, e) < 0 ||
 	    run_read_events(run, e) < 0 || run_read_snapshots(run, e) < 0)
 		return -1;
-	topology_upgrade(&run->header.topology);
+	run_upgrade(run);
 	run_find_settings(run);
 	if (ledgers_open(run, e) < 0)
 		return -1;

@@ -63,7 +63,6 @@ struct run {
 	 * have none */
 	struct description *snapshots;
 	size_t n_snapshots;
-	/* without those of the Compose file, which loaded_run_open() adds */
 	struct effective_settings settings;
 	struct ledger *ledgers;
 	size_t n_ledgers;

@@ -122,4 +122,5 @@ void run_find_settings(struct run *run)
 	for (size_t i = 0; i < run->n_snapshots; i++)
 		effective_settings_add_description(&run->settings, &run->snapshots[i],
 						   true);
+	effective_settings_add_setups(&run->settings, &run->header.topology);
 }

@@ -3,12 +3,18 @@
 #include "base/mem.h"
 #include "base/pattern.h"
 #include "base/str.h"
+#include "base/yaml/interpolate.h"
 #include "model/plan/action.h"
+#include "runner/record/compose_copies.h"
+
+#include <ctype.h>
 
 enum {
 	WORD_MAX = 256, /* names of topics have at most 249 characters */
 	CUT_AT = 199,   /* the text about a node had at most so many bytes */
 };
+
+/* ---- events ---- */
 
 /* "cut off from nodes 2,3 (replication listener): 2 rules", "... what it sends to clients" */
 static void upgrade_links(const char *text, struct effect *x)
@@ -214,11 +220,7 @@ void event_upgrade(struct event *ev)
 		upgrade_fact(ev);
 }
 
-void timeline_upgrade(struct timeline *t)
-{
-	for (size_t i = 0; i < t->len; i++)
-		event_upgrade(&t->at[i]);
-}
+/* ---- other services ---- */
 
 /* The first star of `pattern`, or NULL. */
 static char *upgrade_value(const char *pattern, const char *text)
@@ -231,7 +233,7 @@ static char *upgrade_value(const char *pattern, const char *text)
 	return value;
 }
 
-void topology_upgrade(struct topology *t)
+static void upgrade_left_out(struct topology *t)
 {
 	for (size_t i = 0; i < t->n_aux_services; i++) {
 		struct node *n = &t->aux_services[i];
@@ -242,4 +244,145 @@ void topology_upgrade(struct topology *t)
 		n->missing_image = upgrade_value("its image '*' is not here; *",
 						 n->left_out);
 	}
+}
+
+/* ---- the setup of nodes, from the copies of the Compose files ---- */
+
+/* A service as its copies have it, merged. */
+struct former_service {
+	struct params environment;
+	const char *stop_grace;
+	struct text_list tmpfs;
+	/* It has settings in files that the run has not kept. */
+	bool is_partial;
+};
+
+static void former_service_release(struct former_service *s)
+{
+	params_release(&s->environment);
+	text_list_release(&s->tmpfs);
+}
+
+static void former_service_merge(struct former_service *s, const struct ynode *service)
+{
+	const struct ynode *grace = ynode_get(service, "stop_grace_period");
+	const struct ynode *tmpfs = ynode_get(service, "tmpfs");
+
+	copied_service_environment(service, &s->environment);
+	if (grace)
+		s->stop_grace = grace->text;
+	if (ynode_is_scalar(tmpfs))
+		text_list_add(&s->tmpfs, tmpfs->text);
+	yaml_foreach (mount, tmpfs)
+		text_list_add(&s->tmpfs, mount->value->text);
+	yaml_foreach (mount, ynode_get(service, "volumes")) {
+		const struct ynode *type = ynode_get(mount->value, "type");
+		const struct ynode *target = ynode_get(mount->value, "target");
+
+		if (type && target && str_is(type->text, "tmpfs"))
+			text_list_add(&s->tmpfs, target->text);
+	}
+	s->is_partial |= ynode_get(service, "env_file") || ynode_get(service, "extends");
+}
+
+/* By the variable of Bitnami's image or of the others; nullptr: it is not set. */
+static const char *former_setting(const struct former_service *s, const char *key)
+{
+	SCOPED(text_free) char *name = xstrdup(key);
+
+	for (char *c = name; *c; c++)
+		*c = *c == '.' ? '_' : (char)toupper((unsigned char)*c);
+	SCOPED(text_free) char *bitnami = xasprintf("KAFKA_CFG_%s", name);
+	SCOPED(text_free) char *usual = xasprintf("KAFKA_%s", name);
+
+	return params_text(&s->environment, bitnami,
+			   params_text(&s->environment, usual, nullptr));
+}
+
+static bool former_logs_are_in_tmpfs(const struct former_service *s)
+{
+	const char *dirs = former_setting(s, "log.dirs");
+
+	for (size_t i = 0; dirs && i < s->tmpfs.len; i++) {
+		size_t n = strcspn(s->tmpfs.items[i], ":");
+
+		if (strncmp(dirs, s->tmpfs.items[i], n) == 0 && strchr("/,", dirs[n]))
+			return true;
+	}
+	return false;
+}
+
+static bool former_is_initial_voter(const struct former_service *s, int32_t id)
+{
+	const char *voters = former_setting(s, "initial.controllers");
+	SCOPED(text_free) char *list = xasprintf(",%s", voters ? voters : "");
+	SCOPED(text_free) char *voter = xasprintf(",%d@", (int)id);
+
+	return strstr(list, voter) != nullptr;
+}
+
+static void upgrade_setup(struct node *n, const struct compose_copies *copies,
+			  const struct overrides *sets)
+{
+	SCOPED(former_service_release) struct former_service s = {.stop_grace = ""};
+	const char *key;
+
+	for (size_t i = 0; i < copies->n_services; i++)
+		former_service_merge(&s, ynode_get(copies->services[i], n->name));
+	if (s.is_partial || !former_setting(&s, "process.roles"))
+		return;
+	n->setup.is_known = true;
+	if (!str_to_duration(s.stop_grace, &n->setup.stop_grace_ns))
+		n->setup.stop_grace_ns = DEFAULT_STOP_GRACE_NS;
+	n->setup.is_initial_voter = former_is_initial_voter(&s, n->id);
+	n->setup.keeps_logs_in_tmpfs = former_logs_are_in_tmpfs(&s);
+	for (size_t i = 0; (key = node_setup_key(i)); i++) {
+		const char *text = former_setting(&s, key);
+
+		for (size_t k = 0; k < sets->len; k++)
+			if (str_is(sets->items[k].name, key) &&
+			    override_selects_node(&sets->items[k], n->name, n->roles))
+				text = override_value(&sets->items[k]);
+		if (text)
+			params_set(&n->setup.settings, key, text, 0);
+	}
+}
+
+/* `arg` is the header. */
+static const char *recorded_variable(void *arg, const char *name)
+{
+	const struct run_header *h = arg;
+	SCOPED(text_free) char *recorded = xasprintf(VARIABLE_PREFIX "%s", name);
+
+	return params_text(&h->plan.variables, name,
+			   params_text(&h->environment, recorded, nullptr));
+}
+
+/* The nodes of --nodes are in no file. What they reported about themselves is in the snapshots. */
+static void upgrade_setups(struct run_header *h, const char *dir)
+{
+	SCOPED(compose_copies_release) struct compose_copies copies = {};
+	SCOPED(diags_release) struct diags ignored = {};
+	struct topology *t = &h->topology;
+	int64_t merged = 0;
+
+	if (!t->len || t->nodes[0].setup.is_known || h->replacement.nodes)
+		return;
+	(void)str_to_int(params_text(&h->environment, "merged Compose files", "0"),
+			 &merged);
+	compose_copies_load(&copies, dir, 1 + (size_t)merged);
+	for (size_t i = 0; i < copies.n_services; i++)
+		if (copies.services[i])
+			yaml_interpolate(copies.services[i], recorded_variable, h,
+					 &ignored);
+	for (size_t i = 0; i < t->len; i++)
+		upgrade_setup(&t->nodes[i], &copies, &h->plan.overrides);
+}
+
+void run_upgrade(struct run *run)
+{
+	for (size_t i = 0; i < run->timeline.len; i++)
+		event_upgrade(&run->timeline.at[i]);
+	upgrade_left_out(&run->header.topology);
+	upgrade_setups(&run->header, run->dir);
 }

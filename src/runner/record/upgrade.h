@@ -1,16 +1,17 @@
 /*
- * upgrade.h - gives the records of earlier versions the members that they have only as sentences.
+ * upgrade.h - the one migration: it gives the runs of earlier versions what a run records today. It reads nothing
+ * outside the run directory.
  *
  * Owner: the run. Threads: one. Fails: never.
  */
 #ifndef RECORD_UPGRADE_H
 #define RECORD_UPGRADE_H
 
-#include "model/cluster/topology.h"
-#include "model/run/event.h"
+#include "runner/record/reader.h"
 
+/* Makes facts and effects from sentences. */
 void event_upgrade(struct event *ev);
-void timeline_upgrade(struct timeline *t);
-void topology_upgrade(struct topology *t);
+/* Does that for the timeline, and completes the header. */
+void run_upgrade(struct run *run);
 
 #endif

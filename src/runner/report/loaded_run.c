@@ -2,7 +2,6 @@
 
 #include "base/file.h"
 #include "base/mem.h"
-#include "predict/check/run_compose.h"
 #include "runner/analyse/analyse.h"
 #include "runner/analyse/findings/analysis_step.h"
 #include "runner/record/reader.h"
@@ -12,7 +11,6 @@ static int work_out(struct loaded_run *t, unsigned rigour, struct err *e)
 {
 	if (run_check_events(&t->run, e) < 0)
 		return -1;
-	run_add_compose_settings(&t->run);
 	if (findings_make(&t->f, &t->run, e) < 0)
 		return -1;
 	verdicts_make(&t->v, &t->f, rigour);

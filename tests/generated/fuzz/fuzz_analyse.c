@@ -516,7 +516,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	while (m.in.left)
 		make_one(&m);
 	timeline_sort(&m.timeline);
-	timeline_upgrade(&m.timeline);
+	for (size_t i = 0; i < m.timeline.len; i++)
+		event_upgrade(&m.timeline.at[i]);
 	work_out(&m, way);
 	timeline_release(&m.timeline);
 	for (size_t i = 0; i < ARRAY_LEN(places); i++)

@@ -76,9 +76,8 @@ void data_kit_load(const char *text)
 	struct strbuf said = STRBUF_INIT;
 	struct diags d = DIAGS_INIT;
 
-	data_kit.startup.compose = compose_parse(
-		path, file, strlen(file), &(struct compose_opts){.no_environment = true},
-		&d);
+	data_kit.startup.compose = compose_parse(path, file, strlen(file),
+						 &(struct compose_opts){}, &d);
 	diags_text(&d, &said);
 	ck_assert_msg(data_kit.startup.compose, "%s", strbuf_text(&said));
 	strbuf_release(&said);

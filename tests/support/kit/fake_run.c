@@ -361,7 +361,7 @@ struct params *fake_expect(struct fake *k, const char *kind, int phase)
 void fake_finish(struct fake *k)
 {
 	timeline_sort(&k->run.timeline);
-	timeline_upgrade(&k->run.timeline);
+	run_upgrade(&k->run);
 	run_find_settings(&k->run);
 }
 

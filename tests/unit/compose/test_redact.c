@@ -59,8 +59,7 @@ TEST(copy_has_the_settings_of_commands_and_configs)
 	struct diags d = DIAGS_INIT;
 	struct settings all = {0};
 	struct compose *c = compose_parse("/nowhere/compose.yaml", copy, strlen(copy),
-					  &(struct compose_opts){.no_environment = true},
-					  &d);
+					  &(struct compose_opts){}, &d);
 
 	ck_assert_msg(c != NULL, "%s", copy);
 	settings_read(compose_service(c, "command"), &all, &d);

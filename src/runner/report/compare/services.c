@@ -1,54 +1,11 @@
 /* services.c - the settings in which the services of the runs' Compose files differ. */
 #include "runner/report/compare/parts.h"
 
-#include "base/file.h"
 #include "base/harmless.h"
 #include "base/mem.h"
 #include "base/params.h"
 #include "base/secret.h"
-#include "base/yaml/tree.h"
-
-enum { FILES_MOST = 100 };
-
-/* The copies of one run. They are read as YAML, because a project does not load without the files beside it. */
-struct compose_copies {
-	struct yaml_doc *files[FILES_MOST];
-	size_t len;
-	/* the mapping `services` of each document */
-	const struct ynode **services;
-	size_t n_services;
-};
-
-static void compose_copies_load(struct compose_copies *c, const char *dir)
-{
-	while (dir && c->len < FILES_MOST) {
-		char *path = c->len ? xasprintf("%s/compose-%zu.yaml", dir, c->len + 1)
-				    : path_join(dir, "compose.yaml");
-		struct diags ignored = {0};
-		struct yaml_doc *doc;
-
-		if (!file_exists(path)) {
-			free(path);
-			return;
-		}
-		doc = c->files[c->len++] = xcalloc(1, sizeof(*doc));
-		if (yaml_load_layers(doc, path, NULL, 0, &ignored) == 0)
-			for (size_t i = 0; i < doc->n_layers; i++)
-				*GROW(c->services, c->n_services) = ynode_get(
-					doc->layers[i], "services");
-		diags_release(&ignored);
-		free(path);
-	}
-}
-
-static void compose_copies_release(struct compose_copies *c)
-{
-	for (size_t i = 0; i < c->len; i++) {
-		yaml_release(c->files[i]);
-		free(c->files[i]);
-	}
-	free(c->services);
-}
+#include "runner/record/compose_copies.h"
 
 static const char *const service_keys[] = {"image", "entrypoint", "command"};
 
@@ -68,6 +25,8 @@ static void service_add_variable(const char *name, const char *value, struct par
 /* As written: variables of the file are compared by themselves. */
 static void service_list_settings(const struct ynode *service, struct params *out)
 {
+	SCOPED(params_release) struct params variables = {};
+
 	for (size_t i = 0; i < ARRAY_LEN(service_keys); i++) {
 		const struct ynode *value = ynode_get(service, service_keys[i]);
 		struct strbuf words = STRBUF_INIT;
@@ -80,15 +39,9 @@ static void service_list_settings(const struct ynode *service, struct params *ou
 				   words.len ? strbuf_text(&words) : value->text, 0);
 		strbuf_release(&words);
 	}
-	yaml_foreach (variable, ynode_get(service, "environment")) {
-		const char *text = variable->value->text, *equals = strchr(text, '=');
-		char *name = variable->key ? xstrdup(variable->key->text)
-					   : xstrndup(text, strcspn(text, "="));
-		const char *value = variable->key ? text : equals ? equals + 1 : "";
-
-		service_add_variable(name, value, out);
-		free(name);
-	}
+	copied_service_environment(service, &variables);
+	for (size_t i = 0; i < variables.len; i++)
+		service_add_variable(variables.item[i].name, variables.item[i].text, out);
 }
 
 /* Later files win. False: none has this service. */
@@ -173,7 +126,7 @@ void compare_services(struct comparison *c)
 	struct text_list names = {0};
 
 	for (size_t i = 0; i < c->len; i++)
-		compose_copies_load(&copies[i], c->runs[i].run.dir);
+		compose_copies_load(&copies[i], c->runs[i].run.dir, COMPOSE_COPIES_MAX);
 	for (size_t i = 0; i < copies->n_services; i++)
 		yaml_foreach (service, copies->services[i])
 			if (service->key && !text_list_has(&names, service->key->text)) {

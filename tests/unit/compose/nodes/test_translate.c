@@ -89,8 +89,7 @@ static void load_example(const struct example *x, const char *image)
 		"   %sADVERTISED_LISTENERS: 'PLAINTEXT://k:9092',\n   %s}\n",
 		x->from, x->keys, p, p, p, p, p, p, x->variables);
 	struct params variables = {0};
-	struct compose_opts opts = {
-		.image = image, .variables = &variables, .no_environment = true};
+	struct compose_opts opts = {.image = image, .variables = &variables};
 
 	params_set(&variables, "IMAGE", BITNAMI, 0);
 	compose = compose_parse("tests/data/makers/compose.yaml", text, strlen(text),

@@ -182,7 +182,7 @@ TEST(settings_are_still_read_from_a_folder_that_is_copied)
 /* Returns how many of its mounts were writable ones of the user; none is afterwards. */
 static size_t assert_file_is_protected(const char *path)
 {
-	struct compose_opts opts = {.project = "proj", .no_environment = true};
+	struct compose_opts opts = {.project = "proj"};
 	struct user_mounts mounts = {.startup = &data_kit.startup};
 	struct diags d = DIAGS_INIT;
 

@@ -30,7 +30,7 @@ TEST(a_pass_names_the_services_that_did_not_run)
 	for (size_t i = 0; i < ARRAY_LEN(left); i++)
 		topology_add_aux_service(&judged_run.run.header.topology, left[i][0])
 			->left_out = xstrdup_or_null(left[i][1]);
-	topology_upgrade(&judged_run.run.header.topology);
+	run_upgrade(&judged_run.run);
 	verdict_load(12000, 15000);
 	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
 	verdict_expect(VERDICT_PASS);

@@ -43,7 +43,7 @@ static void add_step(const char *kind, enum step step, const char *text, int64_t
 	ev.text = xstrdup(text);
 	ev.node = 1;
 	*timeline_add(&recorded.timeline) = ev;
-	timeline_upgrade(&recorded.timeline);
+	run_upgrade(&recorded);
 }
 
 /* The events that the actions emitted so far, all at one time. */
@@ -156,7 +156,7 @@ TEST(the_members_of_a_stored_event_count_and_not_its_text)
 			 EVENT_LINE_OK);
 	free(line);
 	event_release(&ev);
-	timeline_upgrade(&recorded.timeline);
+	run_upgrade(&recorded);
 	run_find_settings(&recorded);
 	ck_assert_int_eq(
 		node_setting_at(&recorded.settings, 1, SETTING_SESSION_TIMEOUT, 10).value,
