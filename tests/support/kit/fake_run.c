@@ -2,7 +2,6 @@
 
 #include "base/mem.h"
 #include "runner/analyse/analyse.h"
-#include "runner/record/upgrade.h"
 #include "unit.h"
 
 void fake_init(struct fake *k)
@@ -106,10 +105,23 @@ int fake_phase(struct fake *k, const char *name, int64_t begin_ms, int64_t end_m
 	GROW(p->phases, p->n_phases)->name = xstrdup(name);
 	begin.phase = end.phase = i;
 	begin.up = true;
-	end.text = xstrdup("time");
+	event_set_fact(&end, FACT_PLAIN(TIME));
 	fake_event(k, begin);
 	fake_event(k, end);
 	return i;
+}
+
+void fake_phase_ended_by(struct fake *k, int phase, enum fact_id why)
+{
+	for (size_t i = 0; i < k->run.timeline.len; i++) {
+		struct event *ev = &k->run.timeline.at[i];
+
+		if (ev->kind != EVENT_PHASE || ev->phase != phase || ev->up)
+			continue;
+		fact_release(&ev->fact);
+		free(ev->text);
+		event_set_fact(ev, fact_new(why, nullptr));
+	}
 }
 
 static void action_step(struct fake *k, const char *kind, int32_t node, enum step step,
@@ -123,6 +135,7 @@ static void action_step(struct fake *k, const char *kind, int32_t node, enum ste
 	ev.step = step;
 	ev.name = xstrdup(kind);
 	ev.node = step == STEP_EFFECTIVE ? node : NO_NODE;
+	ev.effect.flags = EFFECT_IS_RECORDED;
 	ids_add(&ev.ids, node);
 	fake_event(k, ev);
 }
@@ -260,6 +273,20 @@ void fake_event(struct fake *k, struct event ev)
 	*timeline_add(&k->run.timeline) = ev;
 }
 
+void fake_client(struct fake *k, const char *workload, int member, enum fact_id what,
+		 const char *partitions, int64_t at_ms)
+{
+	struct event ev = EVENT(WORKLOAD, MS(at_ms));
+	struct fact fact = fact_new(what, nullptr);
+
+	if (partitions)
+		params_set(&fact.values, "partitions", partitions, 0);
+	ev.name = xstrdup(workload);
+	ev.member = member;
+	event_set_fact(&ev, fact);
+	fake_event(k, ev);
+}
+
 void fake_reach(struct fake *k, int32_t node, bool up, int64_t at_ms)
 {
 	for (int side = 0; side < 2; side++) {
@@ -361,7 +388,6 @@ struct params *fake_expect(struct fake *k, const char *kind, int phase)
 void fake_finish(struct fake *k)
 {
 	timeline_sort(&k->run.timeline);
-	run_upgrade(&k->run);
 	run_find_settings(&k->run);
 }
 

@@ -3,7 +3,7 @@
  * verdict. Times are whole milliseconds; nodes 1, 2, 3 are brokers and controllers.
  *
  * Owner: the test; fake_release() frees everything. Order of calls: topics, workloads, phases,
- * then rows and events in any order, then fake_analyse().
+ * then rows and events in any order, then fake_analyse(). Events need their facts and effects, because nothing is migrated.
  */
 #ifndef TESTS_FAKE_RUN_H
 #define TESTS_FAKE_RUN_H
@@ -37,6 +37,8 @@ size_t fake_asker(struct fake *k, const char *name, enum operation ask,
 
 /* A phase that took place. */
 int fake_phase(struct fake *k, const char *name, int64_t begin_ms, int64_t end_ms);
+/* Instead of its time. */
+void fake_phase_ended_by(struct fake *k, int phase, enum fact_id why);
 /* An action of the newest phase: requested, effective on each node, done. */
 void fake_action(struct fake *k, const char *kind, int32_t node, int64_t at_ms,
 		 int64_t effective_ms);
@@ -65,6 +67,9 @@ void fake_stalled(struct fake *k, size_t workload, int partition, int64_t from_m
 
 /* Takes the event's texts and lists. */
 void fake_event(struct fake *k, struct event ev);
+/* What happened to a client. `partitions`, such as "t/0,2", may be nullptr. */
+void fake_client(struct fake *k, const char *workload, int member, enum fact_id what,
+		 const char *partitions, int64_t at_ms);
 void fake_reach(struct fake *k, int32_t node, bool up, int64_t at_ms);
 void fake_claim(struct fake *k, int32_t node, int32_t epoch, int64_t hw, int64_t at_ms);
 /* `isr` is e.g. "123". */

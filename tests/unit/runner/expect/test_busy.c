@@ -172,14 +172,7 @@ LOOP_TEST(a_state_that_needs_the_stopped_node_fails, 2)
 /* The next phase kills a node of a cluster that has not recovered. */
 TEST(nothing_is_certain_after_a_wait_that_timed_out)
 {
-	struct timeline *t = &judged_run.run.timeline;
-
-	for (size_t i = 0; i < t->len; i++)
-		if (t->at[i].kind == EVENT_PHASE && t->at[i].phase == STEADY &&
-		    !t->at[i].up) {
-			free(t->at[i].text);
-			t->at[i].text = xstrdup("timeout");
-		}
+	fake_phase_ended_by(&judged_run, STEADY, FACT_TIMEOUT);
 	lose_node_1("kill");
 	verdict_load(12000, 31000);
 	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);

@@ -49,16 +49,10 @@ TEST(a_single_replica_is_compared_with_nothing)
 
 LOOP_TEST(a_wait_in_vain_is_no_pass_and_excuses_no_failure, 2)
 {
-	struct timeline *t = &judged_run.run.timeline;
 
 	judged_run.run.header.plan.phases[FAULT].until = (struct until_plan){
 		xstrdup("isr"), xstrdup("full"), MS(20000)};
-	for (size_t i = 0; i < t->len; i++)
-		if (t->at[i].kind == EVENT_PHASE && t->at[i].phase == FAULT &&
-		    !t->at[i].up) {
-			free(t->at[i].text);
-			t->at[i].text = xstrdup("timeout");
-		}
+	fake_phase_ended_by(&judged_run, FAULT, FACT_TIMEOUT);
 	verdict_load(12000, 15000);
 	verdict_duration(fake_expect(&judged_run, "outage", RUN), "at_most",
 			 _i ? 1000 : 9000);

@@ -114,7 +114,7 @@ TEST(a_process_that_is_gone_without_word_from_the_engine_is_not_stale)
 
 	frozen();
 	ev.side = SIDE_CONTROLLER;
-	ev.text = xstrdup("refused: connection refused");
+	event_set_fact(&ev, FACT(REFUSED, "connection refused"));
 	fake_event(&judged_run, ev);
 	thawed(16000);
 	ck_assert_uint_eq(fake_analyse(&judged_run)->n_stale_controllers, 0);

@@ -1,6 +1,5 @@
 #include "model/plan/expectation.h"
 #include "runner/analyse/coverage/coverage.h"
-#include "runner/record/upgrade.h"
 #include "verdict_kit.h"
 
 /* ---- when nothing can be said ---- */
@@ -19,18 +18,23 @@ TEST(no_demand_is_never_a_pass)
 
 TEST(a_pass_names_the_services_that_did_not_run)
 {
-	static const char *const left[][2] = {
-		{"app", "its image 'a' is not here; pull it"},
-		{"db", NULL},
-		{"ui", "it needs app"},
+	/* name, why it was left out, missing image, missing service */
+	static const char *const left[][4] = {
+		{"app", "its image 'a' is not here; pull it", "a"},
+		{"db"},
+		{"ui", "it needs app", nullptr, "app"},
 		{"x", "why"},
 		{"y", "why"}};
 	size_t n_unchecked = 0;
 
-	for (size_t i = 0; i < ARRAY_LEN(left); i++)
-		topology_add_aux_service(&judged_run.run.header.topology, left[i][0])
-			->left_out = xstrdup_or_null(left[i][1]);
-	run_upgrade(&judged_run.run);
+	for (size_t i = 0; i < ARRAY_LEN(left); i++) {
+		struct node *n = topology_add_aux_service(&judged_run.run.header.topology,
+							  left[i][0]);
+
+		n->left_out = xstrdup_or_null(left[i][1]);
+		n->missing_image = xstrdup_or_null(left[i][2]);
+		n->missing_service = xstrdup_or_null(left[i][3]);
+	}
 	verdict_load(12000, 15000);
 	verdict_duration(fake_expect(&judged_run, "outage", FAULT), "at_most", 5000);
 	verdict_expect(VERDICT_PASS);
@@ -142,7 +146,7 @@ TEST(a_cluster_that_was_removed_is_the_reason)
 	GROW(p->phases, p->n_phases)->name = xstrdup("last");
 	begin.phase = end.phase = 2;
 	begin.up = true;
-	end.text = xstrdup("interrupted: the cluster was removed from outside");
+	event_set_fact(&end, FACT_PLAIN(CLUSTER_REMOVED));
 	fake_event(&judged_run, begin);
 	fake_event(&judged_run, end);
 	verdict_number(fake_expect(&judged_run, "lost", RUN), "at_most", 0);

@@ -53,7 +53,7 @@ TEST(a_client_that_died_is_not_served)
 	struct event ev = EVENT(WORKLOAD, MS(20000));
 
 	ev.name = xstrdup("checkout");
-	ev.text = xstrdup("fatal: its container ended");
+	event_set_fact(&ev, FACT(FATAL, "its container ended"));
 	fake_event(&judged_run, ev);
 	fake_load(&judged_run, checkout, 0, 0, 20000, 50, 5);
 	verdict_number(fake_expect(&judged_run, "available", FAULT), "at_least", 990000);

@@ -71,3 +71,16 @@ TEST(the_text_of_a_recorded_fact_does_not_count)
 	event_release(&ev);
 	free(line);
 }
+
+TEST(a_service_that_was_left_out_names_what_it_lacks)
+{
+	SCOPED(run_close) struct run run = {};
+	struct topology *t = &run.header.topology;
+
+	topology_add_aux_service(t, "app")->left_out = xstrdup(
+		"its image 'a' is not here; pull it");
+	topology_add_aux_service(t, "ui")->left_out = xstrdup("it needs app");
+	run_upgrade(&run);
+	ck_assert_pstr_eq(t->aux_services[0].missing_image, "a");
+	ck_assert_pstr_eq(t->aux_services[1].missing_service, "app");
+}

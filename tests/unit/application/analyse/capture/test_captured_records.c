@@ -481,7 +481,7 @@ LOOP_TEST(a_program_that_was_killed_has_a_new_process, 2)
 
 	GROW(plan->programs, plan->n_programs)->name = xstrdup("app");
 	ev.name = xstrdup("app");
-	ev.text = xstrdup(_i ? "paused" : "killed");
+	event_set_fact(&ev, _i ? FACT_PLAIN(PAUSED) : FACT_PLAIN(KILLED));
 	fake_event(&captured.run, ev);
 	kit_produce(kit_connect_from(&from, "p", 0), "a@1", 24000);
 	kit_write(kit_connect_from(&from, "p", 31000), "a@2", 1, 31000);

@@ -149,7 +149,7 @@ static void assigned(int member, int64_t at_ms)
 
 	ev.name = xstrdup("c");
 	ev.member = member;
-	ev.text = xstrdup("assigned t/0");
+	event_set_fact(&ev, FACT(ASSIGNED, "t/0"));
 	fake_event(&k, ev);
 }
 

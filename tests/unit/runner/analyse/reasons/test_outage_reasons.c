@@ -190,13 +190,13 @@ static const struct outage_reason *why_with_two_in_sync(void)
 	return only_why(w);
 }
 
-static void configure_step(enum step step, const char *text, int64_t at_ms)
+static void configure_step(enum step step, const char *min_isr, int64_t at_ms)
 {
 	struct event ev = EVENT(ACTION, MS(at_ms));
 
 	ev.name = xstrdup("configure");
 	ev.step = step;
-	ev.text = xstrdup(text);
+	effect_add_setting(&ev.effect, "t", "min.insync.replicas", min_isr);
 	fake_event(&k, ev);
 }
 
@@ -211,8 +211,8 @@ TEST(a_configured_minimum_counts_until_it_is_reverted)
 {
 	const struct outage_reason *why;
 
-	configure_step(STEP_EFFECTIVE, "topic t; min.insync.replicas 3, was 2", 5000);
-	configure_step(STEP_UNDONE, "topic t: min.insync.replicas 2 again, was 3", 24500);
+	configure_step(STEP_EFFECTIVE, "3", 5000);
+	configure_step(STEP_UNDONE, "2", 24500);
 	why = why_with_two_in_sync();
 	assert_reason(why, REASON_BELOW_MIN_ISR);
 	assert_share(why, REASON_BELOW_MIN_ISR, 14400);
@@ -714,13 +714,9 @@ TEST(transactions_whose_coordinator_died_wait_for_the_next_one)
 }
 
 /* What member 0 of the consumer "c" tells. */
-static void member(const char *text, int64_t at_ms)
+static void member(enum fact_id what, const char *partitions, int64_t at_ms)
 {
-	struct event ev = EVENT(WORKLOAD, MS(at_ms));
-
-	ev.name = xstrdup("c");
-	ev.text = xstrdup(text);
-	fake_event(&k, ev);
+	fake_client(&k, "c", 0, what, partitions, at_ms);
 }
 
 /* A consumer of the group "c" that receives nothing of partition 1 from 10 s to `to_ms`. */
@@ -746,10 +742,10 @@ TEST(a_partition_that_no_member_has_waits_for_the_group)
 
 	fake_healthy(&k, 3, -1000);
 	leads(2, 2, -500, 40000);
-	member("assigned t/0,1,2", -500);
-	member("revoked t/0,1,2", 10020);
-	member("assigned t/0,2", 11000); /* the other ones */
-	member("assigned t/1", 13000);
+	member(FACT_ASSIGNED, "t/0,1,2", -500);
+	member(FACT_REVOKED, "t/0,1,2", 10020);
+	member(FACT_ASSIGNED, "t/0,2", 11000); /* the other ones */
+	member(FACT_ASSIGNED, "t/1", 13000);
 	why = only_why(w);
 	assert_reason(why, REASON_REBALANCE);
 	assert_share(why, REASON_REBALANCE, 3000);
@@ -766,10 +762,10 @@ TEST(a_group_without_its_coordinator_cannot_give_partitions_away)
 	offsets(3, "123", 1);
 	kill_3();
 	told(1, 2, "12", 10020);
-	member("assigned t/0,1,2", -500);
-	member("revoked t/0,1,2", 10020);
+	member(FACT_ASSIGNED, "t/0,1,2", -500);
+	member(FACT_REVOKED, "t/0,1,2", 10020);
 	offsets(1, "12", 19000);
-	member("assigned t/0,1,2", 19900);
+	member(FACT_ASSIGNED, "t/0,1,2", 19900);
 	why = only_why(w);
 	assert_reason(why, REASON_COORDINATOR_GONE);
 	assert_share(why, REASON_REBALANCE, 900);
@@ -803,11 +799,11 @@ TEST(a_group_whose_offsets_are_on_one_node_needs_that_node)
 	offsets_on_3_alone(3, 1);
 	kill_3();
 	told(1, 2, "12", 10020);
-	member("assigned t/0,1,2", -500);
+	member(FACT_ASSIGNED, "t/0,1,2", -500);
 	offsets_on_3_alone(-1, 9990);
-	member("revoked t/0,1,2", 10020);
+	member(FACT_REVOKED, "t/0,1,2", 10020);
 	offsets_on_3_alone(3, 19000);
-	member("assigned t/0,1,2", 19900);
+	member(FACT_ASSIGNED, "t/0,1,2", 19900);
 	why = only_why(w);
 	assert_reason(why, REASON_COORDINATOR_GONE);
 	ck_assert_msg(
@@ -823,7 +819,7 @@ TEST(who_keeps_its_partition_does_not_mind_the_coordinator)
 	offsets(3, "123", 1);
 	kill_3();
 	told(1, 2, "12", 10020);
-	member("assigned t/0,1,2", -500);
+	member(FACT_ASSIGNED, "t/0,1,2", -500);
 	assert_share(only_why(w), REASON_COORDINATOR_GONE, 0);
 }
 
@@ -1024,19 +1020,15 @@ static void all_is_well(void)
 	leads(2, 2, -500, 40000);
 }
 
-/* An action at 10 s whose effect on `node` has this proof. */
-static void fault(const char *kind, int32_t node, const char *proof)
+/* An action at 10 s. Returns its effect on `node`, which is valid until the next event. */
+static struct effect *fault(const char *kind, int32_t node)
 {
-	fake_action(&k, kind, node, 10000, 10050);
-	for (size_t i = k.run.timeline.len; i-- > 0;) {
-		struct event *ev = &k.run.timeline.at[i];
+	size_t i = k.run.timeline.len;
 
-		if (ev->step == STEP_EFFECTIVE) {
-			free(ev->text);
-			ev->text = xstrdup(proof);
-			return;
-		}
-	}
+	fake_action(&k, kind, node, 10000, 10050);
+	while (k.run.timeline.at[i].step != STEP_EFFECTIVE)
+		i++;
+	return &k.run.timeline.at[i].effect;
 }
 
 static const struct attribution *shares_of(size_t w)
@@ -1092,7 +1084,7 @@ TEST(a_full_disk_is_no_dead_node_while_the_node_runs)
 	const struct outage_reason *why;
 
 	all_is_well();
-	fault("fill-disk", 3, "disk filled");
+	(void)fault("fill-disk", 3);
 	why = only_why(w);
 	assert_reason(why, REASON_ANSWERS_LATE);
 	assert_evidence(
@@ -1105,38 +1097,41 @@ TEST(a_full_disk_is_no_dead_node_while_the_node_runs)
 static const struct {
 	const char *kind;
 	int32_t node;
-	const char *proof;
+	/* the nodes on its other side, such as "2,3", or "clients"; "": all */
+	const char *peers;
 	enum acks acks;
 	enum reason reason;
+	const char *listener;
 } link_faults[] = {
-	{"partition", 1, "cut off from nodes 2,3: 2 rules", ACKS_ALL,
-	 REASON_LEADER_CUT_OFF},
-	{"partition", 3, "cut off from node 1: 1 rule", ACKS_ALL,
-	 REASON_FOLLOWER_CUT_OFF},
-	{"partition", 3, "cut off from node 2: 1 rule", ACKS_ALL, REASON_ANSWERS_LATE},
-	{"partition", 1, "cut off from node 3 (controller listener): 1 rule", ACKS_ALL,
-	 REASON_ANSWERS_LATE},
-	{"disconnect", 1, "in no network", ACKS_LEADER, REASON_UNREACHABLE},
-	{"disconnect", 1, "in no network", ACKS_ALL, REASON_LEADER_CUT_OFF},
-	{"rate", 3, "limited to 50 KiB/s in", ACKS_ALL, REASON_SLOWED},
-	{"rate", 3, "limited to 50 KiB/s in", ACKS_LEADER, REASON_ANSWERS_LATE},
-	{"cpu", 1, "limited to 0.10 CPUs", ACKS_LEADER, REASON_SLOWED},
-	{"loss", 3, "losing 50% of what comes from node 1: 1 rule", ACKS_ALL,
-	 REASON_SLOWED},
-	{"loss", 3, "losing 50% of what comes from node 2: 1 rule", ACKS_ALL,
-	 REASON_ANSWERS_LATE},
-	{"delay", 3, "delaying by 1 s what it sends to clients", ACKS_ALL,
-	 REASON_ANSWERS_LATE},
-	{"delay", 1, "delaying by 1 s what it sends to clients", ACKS_ALL, REASON_SLOWED},
+	{"partition", 1, "2,3", ACKS_ALL, REASON_LEADER_CUT_OFF, nullptr},
+	{"partition", 3, "1", ACKS_ALL, REASON_FOLLOWER_CUT_OFF, nullptr},
+	{"partition", 3, "2", ACKS_ALL, REASON_ANSWERS_LATE, nullptr},
+	{"partition", 1, "3", ACKS_ALL, REASON_ANSWERS_LATE, "controller"},
+	{"disconnect", 1, "", ACKS_LEADER, REASON_UNREACHABLE, nullptr},
+	{"disconnect", 1, "", ACKS_ALL, REASON_LEADER_CUT_OFF, nullptr},
+	{"rate", 3, "", ACKS_ALL, REASON_SLOWED, nullptr},
+	{"rate", 3, "", ACKS_LEADER, REASON_ANSWERS_LATE, nullptr},
+	{"cpu", 1, "", ACKS_LEADER, REASON_SLOWED, nullptr},
+	{"loss", 3, "1", ACKS_ALL, REASON_SLOWED, nullptr},
+	{"loss", 3, "2", ACKS_ALL, REASON_ANSWERS_LATE, nullptr},
+	{"delay", 3, "clients", ACKS_ALL, REASON_ANSWERS_LATE, nullptr},
+	{"delay", 1, "clients", ACKS_ALL, REASON_SLOWED, nullptr},
 };
 
 LOOP_TEST(a_fault_explains_an_outage_only_on_what_the_request_needs,
 	  ARRAY_LEN(link_faults))
 {
 	size_t w = outage(0, link_faults[_i].acks, 14000);
+	const char *peers = link_faults[_i].peers;
+	struct effect *x;
 
 	all_is_well();
-	fault(link_faults[_i].kind, link_faults[_i].node, link_faults[_i].proof);
+	x = fault(link_faults[_i].kind, link_faults[_i].node);
+	x->listener = xstrdup_or_null(link_faults[_i].listener);
+	if (strcmp(peers, "clients") == 0)
+		x->flags |= EFFECT_ON_CLIENTS;
+	else
+		(void)ids_from_text(peers, strlen(peers), 0, &x->peers);
 	assert_reason(only_why(w), link_faults[_i].reason);
 	ck_assert_int_eq(shares_of(w)->client_share_ns,
 			 link_faults[_i].reason == REASON_ANSWERS_LATE ? NEVER : 0);
@@ -1147,7 +1142,7 @@ TEST(a_fault_that_was_healed_slows_nothing)
 	size_t w = outage(0, ACKS_ALL, 20000);
 
 	all_is_well();
-	fault("rate", 3, "limited to 50 KiB/s in");
+	(void)fault("rate", 3);
 	fake_action(&k, "heal", 3, 11900, 12000);
 	assert_share(only_why(w), REASON_SLOWED, 2000);
 }
@@ -1233,7 +1228,7 @@ LOOP_TEST(only_a_new_client_needs_its_bootstrap_server, 2)
 	ids_add(&p->bootstrap_nodes, 3);
 	kill_3();
 	ev.name = xstrdup(p->name);
-	ev.text = xstrdup(_i ? "started again" : "resumed");
+	event_set_fact(&ev, _i ? FACT_PLAIN(RESTARTED) : FACT_PLAIN(RESUMED));
 	fake_event(&k, ev);
 	why = only_why(w);
 	ck_assert_int_eq(why->reason == REASON_BOOTSTRAP_DOWN, _i);
@@ -1248,11 +1243,11 @@ TEST(a_group_that_waits_for_a_dead_members_session_is_not_the_clients_share)
 	const struct outage_reason *why;
 
 	all_is_well();
-	member("assigned t/0,1,2", -500);
-	fault("kill-client", 1, "c-0 had t/0, t/1, t/2");
-	member("revoked t/0,1,2", 10020);
+	member(FACT_ASSIGNED, "t/0,1,2", -500);
+	effect_add_client(fault("kill-client", 1), "c", 0);
+	member(FACT_REVOKED, "t/0,1,2", 10020);
 	fake_action(&k, "heal", 1, 10990, 11000);
-	member("assigned t/0,1,2", 29990);
+	member(FACT_ASSIGNED, "t/0,1,2", 29990);
 	why = only_why(w);
 	assert_reason(why, REASON_REBALANCE);
 	assert_share(why, REASON_CLIENT_STOPPED, 1000);

@@ -89,17 +89,19 @@ TEST(a_lost_record_that_no_consumer_got_has_not_vanished)
 }
 
 static const struct {
-	const char *stored, *event;
+	const char *stored;
+	enum fact_id event;
+	const char *partitions;
 	bool is_read_whole;
 	enum verdict verdict;
 } poll_cases[] = {
-	{"012", NULL, true, VERDICT_FAIL},
-	{"012", "assigned t/1", true, VERDICT_FAIL},
-	{"012", "assigned t/0,1", true, VERDICT_PASS},
-	{"012", "started again", true, VERDICT_PASS},
+	{"012", FACT_NONE, nullptr, true, VERDICT_FAIL},
+	{"012", FACT_ASSIGNED, "t/1", true, VERDICT_FAIL},
+	{"012", FACT_ASSIGNED, "t/0,1", true, VERDICT_PASS},
+	{"012", FACT_RESTARTED, nullptr, true, VERDICT_PASS},
 	/* The log has lost the consumer's position; or that is unknown. */
-	{"01", NULL, true, VERDICT_PASS},
-	{"01", NULL, false, VERDICT_INCONCLUSIVE},
+	{"01", FACT_NONE, nullptr, true, VERDICT_PASS},
+	{"01", FACT_NONE, nullptr, false, VERDICT_INCONCLUSIVE},
 };
 
 LOOP_TEST(a_consumer_goes_back_only_with_a_reason, ARRAY_LEN(poll_cases))
@@ -108,14 +110,9 @@ LOOP_TEST(a_consumer_goes_back_only_with_a_reason, ARRAY_LEN(poll_cases))
 	receive_record(1, 1, 2000);
 	receive_record(2, 2, 2001);
 	receive_record(1, 1, 3000);
-	if (poll_cases[_i].event) {
-		struct event ev = EVENT(WORKLOAD, MS(2500));
-
-		ev.name = xstrdup("ledger");
-		ev.member = 0;
-		ev.text = xstrdup(poll_cases[_i].event);
-		fake_event(&judged_run, ev);
-	}
+	if (poll_cases[_i].event != FACT_NONE)
+		fake_client(&judged_run, "ledger", 0, poll_cases[_i].event,
+			    poll_cases[_i].partitions, 2500);
 	expect_none("nonmonotonic_polls", poll_cases[_i].verdict,
 		    poll_cases[_i].verdict == VERDICT_FAIL);
 }
@@ -144,7 +141,7 @@ LOOP_TEST(the_assignment_of_a_java_consumer_is_seen_after_its_records, 2)
 	receive_record(1, 1, 3000);
 	ev.name = xstrdup("ledger");
 	ev.member = 0;
-	ev.text = xstrdup("assigned t/0");
+	event_set_fact(&ev, FACT(ASSIGNED, "t/0"));
 	fake_event(&judged_run, ev);
 	expect_none("nonmonotonic_polls", _i ? VERDICT_PASS : VERDICT_FAIL, !_i);
 }

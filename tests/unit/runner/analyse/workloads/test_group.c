@@ -25,16 +25,6 @@ static void teardown(void)
 	fake_release(&k);
 }
 
-static void tell(const char *workload, int member, const char *text, int64_t at_ms)
-{
-	struct event ev = EVENT(WORKLOAD, MS(at_ms));
-
-	ev.name = xstrdup(workload);
-	ev.member = member;
-	ev.text = xstrdup(text);
-	fake_event(&k, ev);
-}
-
 static void find(void)
 {
 	losses = client_losses_find(fake_analyse(&k), consumer);
@@ -47,7 +37,7 @@ TEST(a_killed_client_leaves_its_partitions_unread)
 	fake_received(&k, consumer, producer, 0, 0, 110); /* offset = number */
 	fake_received(&k, consumer, producer, 3, 0, 410);
 	fake_received(&k, consumer, producer, 2, 2, 310);
-	tell("c", 1, "killed; had t/0,2", 1000);
+	fake_client(&k, "c", 1, FACT_KILLED, "t/0,2", 1000);
 	fake_received(&k, consumer, producer, 1, 1, 2000);  /* of somebody else */
 	fake_received(&k, consumer, producer, 3, 0, 41000); /* again */
 	fake_received(&k, consumer, producer, 5, 2, 46000);
@@ -62,9 +52,9 @@ TEST(a_killed_client_leaves_its_partitions_unread)
 
 TEST(what_nobody_reads_again_stays_unread)
 {
-	tell("c", 0, "stopped; had t/0,1", 1000);
+	fake_client(&k, "c", 0, FACT_STOPPED, "t/0,1", 1000);
 	fake_received(&k, consumer, producer, 0, 0, 2000);
-	tell("c", 2, "paused; has nothing", 3000);
+	fake_client(&k, "c", 2, FACT_PAUSED, "nothing", 3000);
 	find();
 	ck_assert_uint_eq(losses.len, 2);
 	ck_assert_int_eq(losses.at[0].unread_ns, NEVER);
@@ -74,10 +64,10 @@ TEST(what_nobody_reads_again_stays_unread)
 
 TEST(other_events_are_no_losses)
 {
-	tell("p", 0, "killed; 3 records in flight", 1000);
-	tell("c", 0, "revoked t/0", 1000);
-	tell("c", 0, "started again", 1000);
-	tell("c", 0, "killed; had t/0", -50); /* before the first phase */
+	fake_client(&k, "p", 0, FACT_KILLED, nullptr, 1000);
+	fake_client(&k, "c", 0, FACT_REVOKED, "t/0", 1000);
+	fake_client(&k, "c", 0, FACT_RESTARTED, nullptr, 1000);
+	fake_client(&k, "c", 0, FACT_KILLED, "t/0", -50); /* before the first phase */
 	find();
 	ck_assert_uint_eq(losses.len, 0);
 }
@@ -93,11 +83,11 @@ static uint64_t count_rebalances(void)
 
 LOOP_TEST(a_member_that_returns_is_a_rebalance, 2)
 {
-	tell("c", 0, "start", -1000);
-	tell("c", 0, "assigned t/0,1,2", -500);
-	tell("c", 0, "killed; had t/0,1,2", 1000);
-	tell("c", 0, "started again", 2000);
-	tell("c", 0, "assigned t/0,1,2", 7000);
+	fake_client(&k, "c", 0, FACT_STARTED, nullptr, -1000);
+	fake_client(&k, "c", 0, FACT_ASSIGNED, "t/0,1,2", -500);
+	fake_client(&k, "c", 0, FACT_KILLED, "t/0,1,2", 1000);
+	fake_client(&k, "c", 0, FACT_RESTARTED, nullptr, 2000);
+	fake_client(&k, "c", 0, FACT_ASSIGNED, "t/0,1,2", 7000);
 	if (_i == 1) { /* static, but its session was over */
 		params_set(&k.run.header.plan.workloads[consumer].config,
 			   "group.instance.id", "a", 0);
@@ -111,21 +101,21 @@ TEST(a_static_member_that_returns_is_no_rebalance)
 {
 	params_set(&k.run.header.plan.workloads[consumer].config, "group.instance.id",
 		   "a", 0);
-	tell("c", 0, "start", -1000);
-	tell("c", 0, "assigned t/0,1", -500);
-	tell("c", 1, "start", -1000);
-	tell("c", 1, "assigned t/2", -500);
-	tell("c", 1, "killed; had t/2", 1000);
-	tell("c", 1, "started again", 3000);
-	tell("c", 1, "assigned t/2", 3100);
+	fake_client(&k, "c", 0, FACT_STARTED, nullptr, -1000);
+	fake_client(&k, "c", 0, FACT_ASSIGNED, "t/0,1", -500);
+	fake_client(&k, "c", 1, FACT_STARTED, nullptr, -1000);
+	fake_client(&k, "c", 1, FACT_ASSIGNED, "t/2", -500);
+	fake_client(&k, "c", 1, FACT_KILLED, "t/2", 1000);
+	fake_client(&k, "c", 1, FACT_RESTARTED, nullptr, 3000);
+	fake_client(&k, "c", 1, FACT_ASSIGNED, "t/2", 3100);
 	ck_assert_uint_eq(count_rebalances(), 0);
 }
 
 TEST(members_that_were_added_count_too)
 {
-	tell("c", 2, "start", 1000); /* the plan has 0 and 1 */
-	tell("c", 2, "assigned t/2", 2000);
-	tell("c", 2, "assigned t/1,2", 3000);
-	tell("c", 2, "assigned t/2", 4000);
+	fake_client(&k, "c", 2, FACT_STARTED, nullptr, 1000); /* the plan has 0 and 1 */
+	fake_client(&k, "c", 2, FACT_ASSIGNED, "t/2", 2000);
+	fake_client(&k, "c", 2, FACT_ASSIGNED, "t/1,2", 3000);
+	fake_client(&k, "c", 2, FACT_ASSIGNED, "t/2", 4000);
 	ck_assert_uint_eq(count_rebalances(), 2);
 }

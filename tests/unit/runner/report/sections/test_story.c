@@ -246,8 +246,7 @@ TEST(a_fatal_error_is_told_and_is_no_artefact)
 	fake_load(&k, w, 0, 0, 40000, 50, 5);
 	fake_healthy(&k, 3, -1000);
 	ev.name = xstrdup("checkout");
-	ev.text = xstrdup(
-		"fatal: a gap; replaced the producer (an artefact of the client)");
+	event_set_fact(&ev, FACT(FATAL_REPLACED, "a gap"));
 	fake_event(&k, ev);
 	f = fake_analyse(&k);
 	story_make(&story, f);
