@@ -169,7 +169,7 @@ static bool cover_tables(const struct findings *f, const char *service,
 	return is_listed;
 }
 
-/* Earlier versions have recorded only the fault. */
+/* A database may have an image of any name. */
 static bool node_is_store(const struct findings *f, const struct node *n)
 {
 	return n->is_store || service_was_made_to_fail(f, n->id);

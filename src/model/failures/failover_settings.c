@@ -181,13 +181,14 @@ int64_t workload_setting_ns(const struct workload_plan *w, const char *key,
 
 int64_t workload_first_backoff_ns(const struct workload_plan *w)
 {
-	return workload_setting_ns(w, "reconnect.backoff.ms", w->is_java ? 50 : 100);
+	return workload_setting_ns(w, "reconnect.backoff.ms",
+				   workload_is_java(w) ? 50 : 100);
 }
 
 int64_t workload_longest_backoff_ns(const struct workload_plan *w)
 {
 	return workload_setting_ns(w, "reconnect.backoff.max.ms",
-				   w->is_java ? 1000 : 10000);
+				   workload_is_java(w) ? 1000 : 10000);
 }
 
 /* ---- traits of nodes ---- */

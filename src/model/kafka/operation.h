@@ -1,5 +1,4 @@
-/* operation.h - the kinds of requests to a cluster, each with its own availability. Called `plane` in files
- * and reports. */
+/* operation.h - the kinds of requests to a cluster, each with its own availability. Results call it `plane`. */
 #ifndef MODEL_KAFKA_OPERATION_H
 #define MODEL_KAFKA_OPERATION_H
 

@@ -7,14 +7,9 @@ const struct client_kind client_kinds[] = {
 #undef CLIENT_KIND_ROW
 };
 
-const char *workload_client_name(const struct workload_plan *w)
-{
-	return w->is_java ? "java" : w->client;
-}
-
 const struct client_kind *client_kind_of(const struct workload_plan *w)
 {
-	const char *name = workload_client_name(w);
+	const char *name = w->client;
 	const struct client_kind *found = NULL;
 
 	for (size_t i = 0; i < ARRAY_LEN(client_kinds); i++) {

@@ -81,9 +81,6 @@ extern const struct client_kind client_kinds[];
 /* Never NULL: a client that this version does not know, in a stored run, counts as the default. */
 const struct client_kind *client_kind_of(const struct workload_plan *w);
 
-/* The client as reports name it: "java". NULL: the default, which they do not mention. */
-const char *workload_client_name(const struct workload_plan *w);
-
 /* False for acks=0, where nothing proves that a record was written. */
 static inline bool workload_measurable(const struct workload_plan *w)
 {

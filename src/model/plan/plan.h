@@ -12,6 +12,7 @@
 #include "base/lang.h"
 #include "base/lists.h"
 #include "base/params.h"
+#include "base/str.h"
 #include "model/cluster/hosts.h"
 #include "model/cluster/override.h"
 #include "model/cluster/replacement.h"
@@ -152,8 +153,6 @@ struct workload_plan {
 	struct params config; /* properties of the client, as the user wrote them */
 	/* the value of `client` (client_kind.h); NULL: the default */
 	char *client;
-	/* `client` is "java"; runs of earlier versions have recorded only this */
-	bool is_java;
 	/* `started: false`: it has no client until an action starts one */
 	bool starts_late;
 	struct config_warning *config_warnings;
@@ -468,6 +467,10 @@ char *workload_transactional_id(const struct plan *p, const struct workload_plan
 static inline bool workload_is_perf(const struct workload_plan *w)
 {
 	return w->kind == WORKLOAD_PRODUCE && w->records > 0;
+}
+static inline bool workload_is_java(const struct workload_plan *w)
+{
+	return str_is(w->client, "java");
 }
 /* Are the ids of its requests looked up after the run? */
 static inline bool workload_has_ids(const struct workload_plan *w)

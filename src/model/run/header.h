@@ -8,7 +8,7 @@
 #include "model/plan/plan.h"
 
 enum {
-	RUN_FORMAT = 1
+	RUN_FORMAT = 2
 }; /* raised when earlier versions would misread the files; docs/reference/run-directory.md */
 
 struct run_header {

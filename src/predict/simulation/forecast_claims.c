@@ -323,7 +323,7 @@ const char *forecast_unknown_workload(const struct forecast *f,
 		return "without a rate, outages are not measured";
 	if (operation == OPERATION_PRODUCE && w->acks == ACKS_NONE)
 		return "with acks=0, outages are not measured";
-	if (w->client && !w->is_java && strcmp(w->client, DEFAULT_CLIENT) != 0)
+	if (w->client && !workload_is_java(w) && strcmp(w->client, DEFAULT_CLIENT) != 0)
 		return "there are rules only for librdkafka and Kafka's Java client";
 	if (w->spread == SPREAD_KEY && (is_random || !w->keys))
 		return "there is no rule for a client that chooses the partition";
@@ -351,7 +351,7 @@ static void mark_workloads(const struct forecast *f, struct expected_phase *phas
 		phase->workloads[i].is_short = phase->length_ns.most < 300 * NS_PER_MS;
 		phase->workloads[i].has_claim =
 			!phase->no_claim && !forecast_unknown_workload(f, w) &&
-			(knows_java || !w->is_java ||
+			(knows_java || !workload_is_java(w) ||
 			 workload_operation(w) != OPERATION_CONSUME);
 	}
 }

@@ -248,7 +248,7 @@ static void clients_text(const struct forecast *f, struct strbuf *out)
 		const struct workload_plan *w = &plan->workloads[i];
 
 		if (w->kind != WORKLOAD_REQUEST && !forecast_unknown_workload(f, w))
-			*(w->is_java ? &has_java : &has_default) = true;
+			*(workload_is_java(w) ? &has_java : &has_default) = true;
 	}
 	if (has_java || has_default)
 		strbuf_addf(out,

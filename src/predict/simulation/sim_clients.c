@@ -45,8 +45,9 @@ static enum rule_id sim_move_rule(const struct simulation *s,
 						: &s->nodes[p->former_leader];
 
 	if (w->operation != OPERATION_CONSUME)
-		return w->plan->is_java ? RULE_JAVA_PRODUCER_MOVES : RULE_PRODUCER_MOVES;
-	if (!w->plan->is_java)
+		return workload_is_java(w->plan) ? RULE_JAVA_PRODUCER_MOVES
+						 : RULE_PRODUCER_MOVES;
+	if (!workload_is_java(w->plan))
 		return RULE_CONSUMER_MOVES;
 	return p->change == LEADER_FENCED && former &&
 			       (former->process == PROCESS_EXITED ||
@@ -67,7 +68,7 @@ static int64_t sim_search_time(struct simulation *s, const struct sim_workload *
 	enum rule_id rule = sim_move_rule(s, w, p);
 	bool is_told = p->change == LEADER_STOPPED || p->change == LEADER_BALANCED;
 
-	if (w->plan->is_java)
+	if (workload_is_java(w->plan))
 		return sim_delay(s, rule);
 	if (w->operation == OPERATION_PRODUCE)
 		return is_told ? sim_told_delay(s) : sim_short_delay(s, rule);
@@ -388,8 +389,9 @@ static void sim_find_targets(const struct simulation *s, struct sim_workload *w)
 static int64_t sim_client_timeout_ns(const struct workload_plan *w)
 {
 	int64_t ns = w->kind == WORKLOAD_REQUEST ? w->timeout_ns
-		     : w->is_java ? workload_setting_ns(w, "request.timeout.ms", 30000)
-				  : workload_setting_ns(w, "socket.timeout.ms", 60000);
+		     : workload_is_java(w)
+			     ? workload_setting_ns(w, "request.timeout.ms", 30000)
+			     : workload_setting_ns(w, "socket.timeout.ms", 60000);
 
 	return ns > NS_PER_MS ? ns : NS_PER_MS;
 }
@@ -416,8 +418,8 @@ static void sim_workload_make(struct simulation *s, struct sim_workload *w,
 {
 	enum operation operation = workload_operation(plan);
 	const char *isolation = params_text(&plan->config, "isolation.level",
-					    plan->is_java ? "read_uncommitted"
-							  : "read_committed");
+					    workload_is_java(plan) ? "read_uncommitted"
+								   : "read_committed");
 
 	*w = (struct sim_workload){
 		.plan = plan,

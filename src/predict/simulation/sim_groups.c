@@ -237,7 +237,7 @@ void sim_session_look(struct simulation *s, struct sim_workload *w)
 	bool has_expired = session->expires_ns != NEVER &&
 			   !sim_before(s, session->expires_ns);
 
-	if (w->coordinator_at == NO_INDEX || w->plan->is_java)
+	if (w->coordinator_at == NO_INDEX || workload_is_java(w->plan))
 		return;
 	if (sim_partition_obstacle(s, &s->partitions[w->coordinator_at],
 				   has_expired ? USE_REQUEST : USE_FIRST_RECORD,

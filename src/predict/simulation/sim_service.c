@@ -76,7 +76,7 @@ static enum rule_id sim_former_leader(struct simulation *s, const struct sim_par
 		return RULE_FROZEN_LEADER;
 	if (n->congestion)
 		return RULE_CONGESTED_LINK;
-	if (client->plan->is_java && n->unplugged_ns != NEVER &&
+	if (workload_is_java(client->plan) && n->unplugged_ns != NEVER &&
 	    (n->plugged_ns == NEVER || sim_before(s, n->plugged_ns)) &&
 	    sim_still_waits(s, client, n->unplugged_ns))
 		return RULE_JAVA_TIMES_OUT;

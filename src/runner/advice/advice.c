@@ -116,14 +116,11 @@ static bool advise_on_lost_voter(struct advice_search *s)
 static bool advice_drop_canary(struct advice_search *s)
 {
 	const struct topic_plan *canary = plan_canary(s->plan);
-	bool is_watch = topology_is_external(&s->f->run->header.topology) &&
-			strcmp(s->plan->name, "watch") == 0;
 	size_t kept = 0, before = s->found.len;
 
-	/* Earlier releases did not mark that topic. */
 	for (size_t i = 0; i < before; i++)
-		if (canary ? strstr(s->found.at[i].text.en, canary->name) != NULL
-			   : is_watch && s->found.at[i].scope == ADVICE_OF_TOPIC)
+		if (canary && s->found.at[i].scope == ADVICE_OF_TOPIC &&
+		    str_is(s->found.at[i].of, canary->name))
 			next_step_release(&s->found.at[i]);
 		else
 			s->found.at[kept++] = s->found.at[i];

@@ -127,7 +127,7 @@ bool if_member_is_idle(const struct fix_case *c)
 		idle += id == FACT_PAUSED;
 		idle -= id == FACT_RESUMED && t->at[i].at_ns < s.from_ns;
 	}
-	return idle > 0 && !c->client->is_java;
+	return idle > 0 && !workload_is_java(c->client);
 }
 
 /* A member asks for a rebalance when a topic gets partitions, or with client.rack when the racks of its replicas change. */
@@ -287,7 +287,8 @@ static struct message say_dead_member(const struct fix_case *c)
 static struct message say_fail_sooner(const struct fix_case *c)
 {
 	return MESSAGE(REMEDY_FAIL_SOONER, c->name,
-		       c->client->is_java ? "delivery.timeout.ms" : "message.timeout.ms",
+		       workload_is_java(c->client) ? "delivery.timeout.ms"
+						   : "message.timeout.ms",
 		       message_duration(span_ns(c->when)));
 }
 
@@ -299,7 +300,7 @@ char *value_own_name(const struct fix_case *c)
 /* Java's client refuses a timeout below request.timeout.ms. */
 static char *value_below_limit(const struct fix_case *c)
 {
-	return c->client->is_java
+	return workload_is_java(c->client)
 		       ? NULL
 		       : xasprintf("%lld",
 				   (long long)(span_ns(c->when) / NS_PER_MS - 100));
@@ -319,7 +320,7 @@ static char *value_fitting_batch(const struct fix_case *c)
 
 static char *value_range(const struct fix_case *c)
 {
-	return xstrdup(c->client->is_java
+	return xstrdup(workload_is_java(c->client)
 			       ? "org.apache.kafka.clients.consumer.RangeAssignor"
 			       : "range");
 }

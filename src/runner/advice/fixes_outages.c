@@ -379,7 +379,7 @@ static char *value_running_brokers(const struct fix_case *c)
 static char *value_cooperative(const struct fix_case *c)
 {
 	return xstrdup(
-		c->client->is_java
+		workload_is_java(c->client)
 			? "org.apache.kafka.clients.consumer.CooperativeStickyAssignor"
 			: "cooperative-sticky");
 }

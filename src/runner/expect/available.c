@@ -76,7 +76,6 @@ static void evaluate_availability(struct evaluation *j, struct message *expected
 
 static const struct field available_fields[] = {
 	FIELD_OPERATION,
-	FIELD_PLANE,
 	FIELD_WORKLOAD,
 	{"partition", FIELD_INT, 0, NULL, NULL,
 	 "only this partition of the workload's topic"},

@@ -288,7 +288,8 @@ struct caveat *evaluation_user_data_caveat(const struct evaluation *j)
 
 static enum operation expectation_operation(const struct expect_plan *x)
 {
-	enum operation p = operation_find(params_text(&x->params, "plane", "produce"));
+	enum operation p = operation_find(
+		params_text(&x->params, "operation", "produce"));
 
 	return p == OPERATION_COUNT ? OPERATION_PRODUCE : p; /* a garbled run.json */
 }
@@ -305,7 +306,7 @@ int32_t expectation_target(const struct findings *f, const struct expect_plan *x
 {
 	const char *node = params_text(&x->params, "node", NULL);
 
-	if (node) /* the planes that have it have a part per node */
+	if (node) /* the operations that have it have a part per node */
 		return node_part(&f->run->header.topology, node);
 	return (int32_t)params_num(&x->params, "partition", ANY_PARTITION);
 }

@@ -106,7 +106,7 @@ struct target {
 	const struct scheduled_load *scheduled_load; /* within the scope */
 };
 
-/* The workloads meant by "plane" and "workload": how many; the first `cap` go to `out`. Those that
+/* The workloads meant by "operation" and "workload": how many; the first `cap` go to `out`. Those that
  * are not measurable are left out, unless named. */
 size_t evaluation_targets(const struct evaluation *j, struct target *out, size_t cap);
 enum { TARGETS = 256 };

@@ -1,4 +1,4 @@
-/* fields.h - the keys that several expectations have. Plans and runs have the operation under `plane`. */
+/* fields.h - the keys that several expectations have. */
 #ifndef EXPECT_FIELDS_H
 #define EXPECT_FIELDS_H
 
@@ -10,11 +10,6 @@
 	{                                                                 \
 		"operation", FIELD_CHOICE, 0, "produce", OPERATION_NAMES, \
 			"operation to evaluate"                           \
-	}
-#define FIELD_PLANE                                                   \
-	{                                                             \
-		"plane", FIELD_CHOICE, 0, "produce", OPERATION_NAMES, \
-			"older name of `operation`"                   \
 	}
 #define FIELD_WORKLOAD                                                                           \
 	{                                                                                        \

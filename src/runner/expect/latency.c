@@ -99,7 +99,6 @@ static void evaluate_latency(struct evaluation *j, struct message *expected)
 
 static const struct field latency_fields[] = {
 	FIELD_OPERATION,
-	FIELD_PLANE,
 	FIELD_WORKLOAD,
 	{"p50", FIELD_DURATION, 0, NULL, NULL, "upper limit for the median latency"},
 	{"p95", FIELD_DURATION, 0, NULL, NULL,

@@ -252,7 +252,6 @@ static void evaluate_outage(struct evaluation *j, struct message *expected)
 
 static const struct field outage_fields[] = {
 	FIELD_OPERATION,
-	FIELD_PLANE,
 	FIELD_WORKLOAD,
 	{"partition", FIELD_INT, 0, NULL, NULL,
 	 "only this partition of the workload's topic"},

@@ -130,5 +130,6 @@ void sent_records_describe(const struct sent_records *s, int64_t ended_ns,
 	if (due_ns != NEVER && ended_ns - due_ns > w->late_after_ns)
 		strbuf_addf(out, ", for up to %s without an error: %s had not run out",
 			    DURATION_TEXT(ended_ns - due_ns),
-			    w->is_java ? "delivery.timeout.ms" : "message.timeout.ms");
+			    workload_is_java(w) ? "delivery.timeout.ms"
+						: "message.timeout.ms");
 }

@@ -8,6 +8,7 @@
 #include "model/plan/plan.h"
 #include "model/run/ledger.h"
 #include "runner/record/json_layout.h"
+#include "runner/record/upgrade.h"
 
 static const char *const acks_words[] = {
 #define ACKS_WORD(id, name, num) [ACKS_##id] = (name),
@@ -69,13 +70,8 @@ static const char *const id_form_words[] = {[ID_NONE] = "none",
 static const char *const stage_words[] = {
 	[STAGE_TOPIC] = "topic", [STAGE_URL] = "url", [STAGE_COMMAND] = "command",
 	[STAGE_TABLE] = "table", [STAGE_LOG] = "log", NULL};
-/* Earlier versions know no table, and read only `kind`. */
-static const char *const former_stage_words[] = {
-	[STAGE_TOPIC] = "topic",   [STAGE_URL] = "url",     [STAGE_COMMAND] = "command",
-	[STAGE_TABLE] = "command", [STAGE_LOG] = "command", NULL};
 static const struct json_member stage_rows[] = {
-	MEMBER_OF("kind", ENUM, struct stage_plan, kind, former_stage_words),
-	ENUM_OPTIONAL("place", struct stage_plan, kind, stage_words),
+	MEMBER_OF("kind", ENUM, struct stage_plan, kind, stage_words),
 	TEXT_SHOWN("target", false, struct stage_plan, target, secret_as_written),
 	MEMBER(TEXT, struct stage_plan, service),
 	MEMBER(TEXT, struct stage_plan, name),
@@ -140,7 +136,6 @@ static const struct json_member workload_plan_rows[] = {
 	LOAD_OPTIONAL(TEXT, source),
 	LOAD_OPTIONAL(INT64, commit_every_ns),
 	LOAD_OPTIONAL(INT64, commit_records),
-	LOAD_OPTIONAL(BOOL, is_java),
 	LOAD_OPTIONAL(TEXT, client),
 	LOAD_OPTIONAL(SOME64, abort_every),
 	LOAD_OPTIONAL(SOME64, abort_ppm),
@@ -582,8 +577,10 @@ static int header_check_phases(const struct plan *p, struct err *e)
 
 static int read_header(struct run_header *h, json_t *root, struct err *e)
 {
-	if (header_check_format(root, e) < 0 ||
-	    json_layout_read(&header_layout, root, h, e) < 0)
+	if (header_check_format(root, e) < 0)
+		return -1;
+	header_upgrade(root);
+	if (json_layout_read(&header_layout, root, h, e) < 0)
 		return -1;
 	if (header_check_texts(h, e) < 0 || header_check_phases(&h->plan, e) < 0 ||
 	    header_check_topics(&h->plan, e) < 0)

@@ -14,6 +14,57 @@ enum {
 	CUT_AT = 199,   /* the text about a node had at most so many bytes */
 };
 
+/* ---- run.json of format 1 ---- */
+
+static void member_rename(json_t *object, const char *former, const char *name)
+{
+	json_t *value = json_object_get(object, former);
+
+	if (value && json_object_set(object, name, value) == 0)
+		(void)json_object_del(object, former);
+}
+
+static void list_rename(json_t *list, const char *former, const char *name)
+{
+	for (size_t i = 0; i < json_array_size(list); i++)
+		member_rename(json_array_get(list, i), former, name);
+}
+
+static void upgrade_workload(json_t *w)
+{
+	if (json_is_true(json_object_get(w, "is_java")))
+		(void)json_object_set_new(w, "client", json_string("java"));
+	list_rename(json_object_get(w, "arrives"), "place", "kind");
+	list_rename(json_object_get(w, "dead_letters"), "place", "kind");
+}
+
+/* The only topic of `kchaos watch` was not marked as its canary. */
+static void upgrade_canary(json_t *root, json_t *plan)
+{
+	json_t *topic = json_array_get(json_object_get(plan, "topics"), 0);
+
+	if (json_object_get(json_object_get(root, "topology"), "servers") &&
+	    str_is(json_string_value(json_object_get(plan, "name")), "watch") &&
+	    !json_object_get(topic, "is_canary"))
+		(void)json_object_set_new(topic, "is_canary", json_true());
+}
+
+void header_upgrade(json_t *root)
+{
+	json_t *plan = json_object_get(root, "plan");
+	json_t *workloads = json_object_get(plan, "workloads");
+	json_t *expects = json_object_get(plan, "expects");
+
+	if (json_integer_value(json_object_get(root, "format")) != 1)
+		return;
+	for (size_t i = 0; i < json_array_size(workloads); i++)
+		upgrade_workload(json_array_get(workloads, i));
+	for (size_t i = 0; i < json_array_size(expects); i++)
+		member_rename(json_object_get(json_array_get(expects, i), "params"),
+			      "plane", "operation");
+	upgrade_canary(root, plan);
+}
+
 /* ---- events ---- */
 
 /* "cut off from nodes 2,3 (replication listener): 2 rules", "... what it sends to clients" */

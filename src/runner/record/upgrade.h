@@ -9,6 +9,10 @@
 
 #include "runner/record/reader.h"
 
+#include <jansson.h>
+
+/* Gives the members of run.json today's names, before it is read. */
+void header_upgrade(json_t *root);
 /* Makes facts and effects from sentences. */
 void event_upgrade(struct event *ev);
 /* Does that for the timeline, and completes the header. */

@@ -139,7 +139,7 @@ static int existing_fit_workload(struct running_scenario *r, struct workload_pla
 			"topic '%s' has %d partition%s, and workload '%s' needs %lld: lower its 'members' or 'partition'",
 			t->name, t->partitions, t->partitions == 1 ? "" : "s", w->name,
 			(long long)last + 1);
-	if (w->is_java && w->kind == WORKLOAD_PRODUCE && !w->keys)
+	if (workload_is_java(w) && w->kind == WORKLOAD_PRODUCE && !w->keys)
 		w->keys = java_fewest_keys(t->partitions);
 	return w->group ? existing_check_group(r, w, e) : 0;
 }

@@ -213,7 +213,7 @@ void scenario_check_java(const struct scenario *s, const struct topology *t,
 	for (size_t i = 0; i < s->plan.n_workloads; i++) {
 		const struct workload_plan *w = &s->plan.workloads[i];
 
-		if (w->is_java)
+		if (workload_is_java(w))
 			java_check_workload(w, ynode_get(workloads, w->name), t->image,
 					    d);
 	}

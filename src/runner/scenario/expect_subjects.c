@@ -27,12 +27,6 @@ bool expect_report_error(const struct expect_parser *r, const char *name, const 
 	return false;
 }
 
-/* The name that the file gives it. */
-static const char *expect_operation_key(const struct expect_parser *r)
-{
-	return ynode_get(r->value, "plane") ? "plane" : "operation";
-}
-
 static const char *workload_operation_name(const struct workload_plan *w)
 {
 	return operation_name(workload_operation(w));
@@ -44,7 +38,8 @@ static bool expect_needs_due_times(const struct expect_parser *r)
 	return r->row->traits & EXPECT_NEEDS_SCHEDULE;
 }
 
-static bool check_plane_has_users(const struct expect_parser *r, const char *operation)
+static bool check_operation_has_users(const struct expect_parser *r,
+				      const char *operation)
 {
 	const struct plan *p = r->b->plan;
 	bool is_bulk_only = false;
@@ -63,12 +58,11 @@ static bool check_plane_has_users(const struct expect_parser *r, const char *ope
 		return true; /* one mistake, one message */
 	if (is_bulk_only)
 		return expect_report_error(
-			r, expect_operation_key(r),
+			r, "operation",
 			"'%s' requires a workload with a 'rate', but the producing workload has 'records'",
 			r->row->name);
 	return expect_report_error(
-		r, expect_operation_key(r), "no workload measures the operation '%s'%s",
-		operation,
+		r, "operation", "no workload measures the operation '%s'%s", operation,
 		strcmp(operation, "produce") == 0 ? " (acks 0 is never answered)" : "");
 }
 
@@ -78,10 +72,10 @@ static bool workload_has_one_partition(const struct workload_plan *w)
 	       (w->kind == WORKLOAD_REQUEST && w->partition >= 0);
 }
 
-/* After the plane is settled. */
+/* After the operation is settled. */
 static bool expect_check_node(const struct expect_parser *r)
 {
-	const char *name = params_text(&r->p, "plane", "produce");
+	const char *name = params_text(&r->p, "operation", "produce");
 	enum operation operation = operation_find(name);
 
 	if (!params_get(&r->p, "node"))
@@ -148,17 +142,17 @@ static const struct workload_plan *named_workload(const struct expect_parser *r,
 	return w;
 }
 
-/* A workload has one plane; naming the workload is enough. */
+/* A workload has one operation; naming the workload is enough. */
 static bool expect_set_operation(struct expect_parser *r, const struct workload_plan *w)
 {
-	const char *operation = params_text(&r->p, "plane", "produce");
+	const char *operation = params_text(&r->p, "operation", "produce");
 
 	if (!w)
-		return check_plane_has_users(r, operation);
-	if (ynode_get(r->value, expect_operation_key(r)) &&
+		return check_operation_has_users(r, operation);
+	if (ynode_get(r->value, "operation") &&
 	    strcmp(operation, workload_operation_name(w)) != 0)
 		return expect_report_error(
-			r, expect_operation_key(r),
+			r, "operation",
 			"workload '%s' is about the operation '%s', not '%s'", w->name,
 			workload_operation_name(w), operation);
 	if (!workload_measurable(w))
@@ -173,7 +167,7 @@ static bool expect_set_operation(struct expect_parser *r, const struct workload_
 			"due times nothing is in time or late; expect throughput "
 			"or latency of it",
 			w->name);
-	params_set(&r->p, "plane", workload_operation_name(w), 0);
+	params_set(&r->p, "operation", workload_operation_name(w), 0);
 	return true;
 }
 
@@ -208,10 +202,10 @@ static bool expect_check_end_to_end(struct expect_parser *r,
 
 	if (!params_num(&r->p, "end_to_end", 0))
 		return true;
-	if (!ynode_get(r->value, expect_operation_key(r)))
-		params_set(&r->p, "plane", consume, 0);
+	if (!ynode_get(r->value, "operation"))
+		params_set(&r->p, "operation", consume, 0);
 	if ((!w || w->kind == WORKLOAD_CONSUME) &&
-	    strcmp(params_text(&r->p, "plane", ""), consume) == 0)
+	    strcmp(params_text(&r->p, "operation", ""), consume) == 0)
 		return true;
 	return expect_report_error(
 		r, "end_to_end",
@@ -269,7 +263,7 @@ static bool expect_check_workload(struct expect_parser *r)
 	if (!ok || !expect_check_consumer(r, w) || !expect_check_transactions(r, w) ||
 	    !expect_check_end_to_end(r, w))
 		return false;
-	if (field_find(r->row->fields, "plane"))
+	if (field_find(r->row->fields, "operation"))
 		return expect_set_operation(r, w) && expect_check_partition(r, w) &&
 		       expect_check_node(r);
 	if (w && r->row->traits & EXPECT_OF_USERS_RECORDS &&

@@ -19,22 +19,6 @@ static const struct bound bounds[] = {
 	{0},
 };
 
-/* Runs have it under its older name only. */
-static bool expect_read_operation(struct expect_parser *r)
-{
-	bool is_given = ynode_get(r->value, "operation") != NULL;
-
-	if (is_given && ynode_get(r->value, "plane"))
-		return expect_report_error(
-			r, "plane",
-			"'plane' is the older name of 'operation': leave it out");
-	if (is_given)
-		params_set(&r->p, "plane", params_text(&r->p, "operation", ""),
-			   params_num(&r->p, "operation", 0));
-	params_remove(&r->p, "operation");
-	return true;
-}
-
 static bool check_limits(const struct expect_parser *r)
 {
 	const struct param *least = params_get(&r->p, "at_least");
@@ -85,8 +69,7 @@ static bool expect_read_params(struct expect_parser *r)
 		     (!row->one_of ||
 		      read_one_of(r->b, r->value, r->value, row->one_of, what)) &&
 		     (!row->some_of ||
-		      read_some_of(r->b, r->value, r->value, row->some_of, what)) &&
-		     expect_read_operation(r);
+		      read_some_of(r->b, r->value, r->value, row->some_of, what));
 	} else if (row->shorthand && !ynode_is_null(r->value)) {
 		ok = read_shorthand(r->b, r->value, row->fields, bounds, row->shorthand,
 				    &r->p);

@@ -375,8 +375,9 @@ static const char *override_why_void(const struct plan *p, const struct override
 	const struct workload_plan *w = plan_workload(p, o->target);
 	const struct config_warning *change = w ? workload_config_change(w, o->name)
 						: NULL;
-	const struct java_property *java = w && w->is_java ? java_property_find(o->name)
-							   : NULL;
+	const struct java_property *java = w && workload_is_java(w)
+						   ? java_property_find(o->name)
+						   : NULL;
 
 	if (java && version && version < java->since)
 		return "Java's client in this image is too old for it";

@@ -34,7 +34,7 @@ static void read_question_phases(struct build *b, const struct ynode *map,
 		read_phase_name(b, e->value, q);
 }
 
-static bool is_plane_measured(const struct plan *p, const char *name)
+static bool is_operation_measured(const struct plan *p, const char *name)
 {
 	for (size_t i = 0; i < p->n_workloads; i++)
 		if (strcmp(operation_name(workload_operation(&p->workloads[i])), name) ==
@@ -52,7 +52,7 @@ static bool answer_target_exists(const struct plan *p, enum answer_of of,
 	switch (of) {
 	case OF_SERVED:
 		return plan_program(p, name) || (w && workload_has_due_times(w)) ||
-		       (!w && is_plane_measured(p, name));
+		       (!w && is_operation_measured(p, name));
 	case OF_WORKLOAD: return w;
 	case OF_WRITER: return w && (w->kind == WORKLOAD_PRODUCE || workload_has_ids(w));
 	case OF_READER: return w && w->kind == WORKLOAD_CONSUME && w->group;

@@ -28,7 +28,7 @@ static const char *unless_client_partitions(const struct workload_plan *w)
 
 static const char *unless_sticky(const struct workload_plan *w)
 {
-	if (w->is_java)
+	if (workload_is_java(w))
 		return "with 'client: java'";
 	if (config_is(w, "partitioner", "random"))
 		return "with 'partitioner: random'";
@@ -113,7 +113,8 @@ static const char *property_void_reason(const struct workload_plan *w, const cha
 /* check_java.c reports it. */
 static bool is_of_other_java_client(const struct workload_plan *w, const char *name)
 {
-	const struct java_property *p = w->is_java ? java_property_find(name) : NULL;
+	const struct java_property *p = workload_is_java(w) ? java_property_find(name)
+							    : NULL;
 
 	return p && !(p->clients &
 		      (w->kind == WORKLOAD_CONSUME ? JAVA_CONSUMER : JAVA_PRODUCER));

@@ -80,8 +80,7 @@ static void java_choose_keys(struct build *b, struct workload_plan *w)
 
 void read_java_workload(struct build *b, const struct ynode *map, struct workload_plan *w)
 {
-	w->is_java = w->client && strcmp(w->client, "java") == 0;
-	if (!w->is_java)
+	if (!workload_is_java(w))
 		return;
 	java_check_properties(b, ynode_get(map, "config"));
 	if (w->kind == WORKLOAD_CONSUME && !w->group && !b->has_unread_workload)

@@ -220,7 +220,7 @@ static void read_tombstones(struct build *b, const struct ynode *map,
 	const char *why = NULL;
 
 	w->tombstones_ppm = params_num(p, "tombstones", 0);
-	if (!w->tombstones_ppm || w->is_java) /* refused with its other keys */
+	if (!w->tombstones_ppm || workload_is_java(w)) /* refused with its other keys */
 		return;
 	if (workload_is_perf(w))
 		why = "goes with 'rate', not with 'records'";
@@ -237,8 +237,8 @@ static void read_tombstones(struct build *b, const struct ynode *map,
 static void check_keys_for_compaction(struct build *b, const struct ynode *map,
 				      const struct workload_plan *w)
 {
-	if (!topic_declares_compaction(plan_topic(b->plan, w->topic)) || w->is_java ||
-	    ynode_key(map, "keys"))
+	if (!topic_declares_compaction(plan_topic(b->plan, w->topic)) ||
+	    workload_is_java(w) || ynode_key(map, "keys"))
 		return;
 	diags_report(
 		b->diags, CODE_WORKLOAD_UNFIT, ynode_get(map, "produce"),
@@ -299,7 +299,7 @@ static void read_commit(struct build *b, const struct ynode *map, const struct p
 	const char *mode = params_text(p, "commit", "auto");
 	const char *why = NULL;
 
-	if (w->group && !w->is_java)
+	if (w->group && !workload_is_java(w))
 		w->commit = strcmp(mode, "sync") == 0    ? COMMIT_SYNC
 			    : strcmp(mode, "async") == 0 ? COMMIT_ASYNC
 							 : COMMIT_AUTO;
@@ -307,7 +307,7 @@ static void read_commit(struct build *b, const struct ynode *map, const struct p
 		return;
 	if (!w->group)
 		why = "needs 'group': only a group has committed offsets";
-	else if (w->is_java)
+	else if (workload_is_java(w))
 		why = "does not go with 'client: java': use librdkafka";
 	else if (ynode_key(ynode_get(map, "config"), "enable.auto.commit"))
 		why = "sets 'enable.auto.commit' to false: remove that from 'config'";
@@ -384,7 +384,7 @@ static void read_isolation(struct build *b, const struct ynode *map,
 	const struct ynode *other = ynode_key(ynode_get(map, "config"),
 					      "isolation.level");
 
-	if (w->is_java && w->kind == WORKLOAD_CONSUME && !value && !other)
+	if (workload_is_java(w) && w->kind == WORKLOAD_CONSUME && !value && !other)
 		params_set(&w->config, "isolation.level", "read_uncommitted", 0);
 	if (w->kind != WORKLOAD_CONSUME || !value || !ynode_is_scalar(value))
 		return;

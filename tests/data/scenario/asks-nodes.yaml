@@ -7,7 +7,7 @@ phases:
   - name: p
     for: 5s
     expect:
-      - available: {plane: metadata, node: kafka2, at_least: 99%}
-      - available: {plane: metadata, node: nobody, at_least: 99%}
+      - available: {operation: metadata, node: kafka2, at_least: 99%}
+      - available: {operation: metadata, node: nobody, at_least: 99%}
 expect:
   - outage: {workload: watchman, node: kafka9, at_most: 5s}

@@ -27,7 +27,7 @@ phases:
       - outage: {workload: tools, partition: 1, at_most: 5s}
       - outage: {workload: checkout, node: kafka1, at_most: 5s}
       - outage: {workload: newcomer, partition: 0, at_most: 5s}
-      - latency: {plane: metadata, workload: tools, p99: 1s}
-      - available: {plane: weather, at_least: 99%}
+      - latency: {operation: metadata, workload: tools, p99: 1s}
+      - available: {operation: weather, at_least: 99%}
 expect:
   - lost: {workload: tools, at_most: 0}

@@ -13,12 +13,12 @@ phases:
     expect:
       - avialable: {at_least: 99%}
       - available: {at_least: 99%, at_most: 1%}
-      - available: {plane: produce}
-      - available: {plane: consume, at_least: 99%}
-      - available: {plane: metadata, at_least: 99%}
+      - available: {operation: produce}
+      - available: {operation: consume, at_least: 99%}
+      - available: {operation: metadata, at_least: 99%}
       - available: {workload: chekout, at_least: 99%}
       - available: {workload: blind, at_least: 99%}
-      - available: {workload: checkout, plane: consume, at_least: 99%}
+      - available: {workload: checkout, operation: consume, at_least: 99%}
       - outage: 5s
       - outage: {at_most: 5}
       - outage: {at_least: 9s, at_most: 5s}

@@ -14,7 +14,7 @@ phases:
   - name: steady
     for: 2s
     expect:
-      - available: {plane: produce, at_least: 98%}
+      - available: {operation: produce, at_least: 98%}
   - name: hurt
     do:
       - storm:
@@ -29,7 +29,7 @@ phases:
       - outage: {workload: checkout, at_most: 16s}
       - quorum: {leader: present, within: 5s}
       - isr: {topic: payments, at_least: 2, within: 6s}
-      - latency: {plane: produce, p99: 1s}
+      - latency: {operation: produce, p99: 1s}
   - name: recovery
     do:
       - start: stopped

@@ -431,7 +431,7 @@ def service_expectations(dice: Random, workloads: Mapping) -> list[Mapping]:
     expectations: list[Mapping] = [
         {"available": {"workload": name} | share},
         {"outage": {"workload": name} | bound(dice, ["2s", "5s", "20s"], ["1s", "3s"])},
-        {"outage": {"plane": "produce", "at_most": dice.choice(["3s", "8s", "20s"])}},
+        {"outage": {"operation": "produce", "at_most": dice.choice(["3s", "8s", "20s"])}},
         {"latency": {"workload": "writer"} | latency},
         {"throughput": {"workload": "writer", "at_least": f"{rate:.0f}/s"}},
         {"controller_changes": bound(dice, [0, 1, 3], [1])},

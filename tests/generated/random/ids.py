@@ -32,7 +32,7 @@ class Stage:
 
     @property
     def is_observed(self) -> bool:
-        had_ids = self.planned.get("role") == "keeps" and self.planned.get("place") == "table"
+        had_ids = self.planned.get("role") == "keeps" and self.planned.get("place", self.planned["kind"]) == "table"
         return self.is_read and not self.passes_on and (bool(self.copies) or had_ids)
 
     def has(self, seq: int) -> bool:

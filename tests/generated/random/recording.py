@@ -74,6 +74,8 @@ class Recording:
         self.plan: Json = run["plan"]
         self.replacement: Json = run.get("replacement") or {}
         self.workloads: list[Json] = self.plan["workloads"]
+        for workload in self.workloads:
+            workload["is_java"] = workload.get("is_java") or workload.get("client") == "java"
         self.nodes: list[Json] = run["topology"]["nodes"]
         self.companions: list[Json] = run["topology"].get("companions", [])
         self.is_replaced = bool(run.get("replacement", {}).get("nodes"))

@@ -32,8 +32,8 @@ phases:
     until: {isr: full, timeout: 90s}
   - {name: as before, for: 5s}
 expect:
-  - available: {plane: http, at_least: 10%}
-  - available: {plane: command, at_least: 50%}
+  - available: {operation: http, at_least: 10%}
+  - available: {operation: command, at_least: 50%}
 YAML
 
 # windows WORKLOAD PHASE : reason and evidence of each of its outages that began in this phase (1: the first), or in the

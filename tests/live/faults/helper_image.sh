@@ -35,7 +35,7 @@ scenario() {
 		topics: {t: {partitions: 1, replication: 1}}
 		workloads: {meta: {ask: metadata, topic: t, every: 200ms, timeout: 9s, late_after: 5s}}
 		phases: [{name: fault, do: [$2], for: $3}]
-		expect: [available: {plane: metadata, at_least: 1%}]
+		expect: [available: {operation: metadata, at_least: 1%}]
 	YAML
 }
 

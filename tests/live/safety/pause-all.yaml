@@ -18,5 +18,5 @@ phases:
       - unpause: paused
     for: 6s
 expect:
-  - outage: {plane: produce, at_least: 4500ms}
+  - outage: {operation: produce, at_least: 4500ms}
   - lost: 0

@@ -10,5 +10,5 @@ phases:
   - name: steady
     for: 15s
 expect:
-  - outage: {plane: produce, at_least: 4500ms}
+  - outage: {operation: produce, at_least: 4500ms}
   - lost: 0

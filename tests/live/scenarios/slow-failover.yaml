@@ -14,4 +14,4 @@ phases:
       - kill: leader of orders/0
     for: 14s
     expect:
-      - outage: {plane: produce, at_most: 3s}
+      - outage: {operation: produce, at_most: 3s}

@@ -10,7 +10,7 @@ phases:
   - name: steady
     for: 3s
     expect:
-      - latency: {plane: produce, p50: 1ms}
+      - latency: {operation: produce, p50: 1ms}
   - name: fault
     do:
       - kill: random 1

@@ -14,7 +14,7 @@ topics: {t: {partitions: 1, replication: 1}}
 workloads: {writer: {produce: t, rate: 100/s}}
 phases:
   - {name: quiet, for: 2s}
-  - {name: judged, do: [note: now], for: 10s, expect: [available: {plane: produce, at_least: 99%}]}
+  - {name: judged, do: [note: now], for: 10s, expect: [available: {operation: produce, at_least: 99%}]}
 expect: [lost: $2]
 YAML
 }

@@ -204,7 +204,7 @@ static bool consumer_is_to_receive(const struct consumer_series_builder *c,
 	if (!acked(it) || it->flags & RECORD_ABORTED || c->started_ns == INT64_MAX)
 		return false;
 	/* Kafka's tool does not print the header with the stamp. */
-	if (c->run->header.plan.workloads[c->workload].is_java &&
+	if (workload_is_java(&c->run->header.plan.workloads[c->workload]) &&
 	    record_is_tombstone(&c->run->header.plan, (uint16_t)producer, it->seq))
 		return false;
 	return !(c->starts_at_end && it->flags & RECORD_WARM &&

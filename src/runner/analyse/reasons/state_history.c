@@ -276,7 +276,7 @@ static struct state_interval outage_state_of_coordinator(const struct replay *r,
 	struct state_interval coordinator;
 
 	if ((m.state != STATE_SERVES && m.state != STATE_STALE) ||
-	    !c->coordinator.topic || (is_assigned && !w->is_java))
+	    !c->coordinator.topic || (is_assigned && !workload_is_java(w)))
 		return m;
 	if (is_consumer && !is_assigned)
 		m = state_interval_new(STATE_UNASSIGNED, NO_NODE);

@@ -84,7 +84,7 @@ static struct ids tool_restarts(const struct run *run, const struct workload_pla
 {
 	struct ids firsts = {0};
 
-	for (size_t i = 0; w->is_java && i < run->timeline.len; i++) {
+	for (size_t i = 0; workload_is_java(w) && i < run->timeline.len; i++) {
 		const struct event *ev = &run->timeline.at[i];
 
 		if (ev->kind == EVENT_WORKLOAD &&
@@ -104,7 +104,7 @@ static int64_t record_key_of(const struct plan *plan, size_t producer,
 
 	if (w->keys <= 0)
 		return 0;
-	if (!w->is_java)
+	if (!workload_is_java(w))
 		return 1 +
 		       (int64_t)record_key_number(w, plan->seed, (uint16_t)producer, seq);
 	for (size_t i = 0; i < restarts->len && (uint32_t)restarts->id[i] <= seq; i++)

@@ -33,7 +33,7 @@ static bool record_was_deleted_by(struct skip_search *s,
 		s->start_ns = at_ns;
 		s->start = log_start_at(s->f->run, s->plan->topic, s->partition,
 					at_ns + LOG_START_EVERY_NS);
-		/* Earlier versions did not ask, so only the logs of the nodes tell. */
+		/* If no node has reported the start, their logs may tell. */
 		moved = s->start ? NULL
 				 : changes_find(&s->f->changes, CHANGE_LOG_START,
 						s->plan->topic, s->partition);

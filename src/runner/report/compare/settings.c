@@ -91,7 +91,7 @@ static void compare_list_workload(const struct listing *l, const struct workload
 				    w->config.item[i].name);
 }
 
-/* Variables of the Compose file; runs of older releases recorded only those of the scenario. */
+/* The variables that the Compose file has read, and those of the scenario. */
 static void compare_list_variables(const struct listing *l)
 {
 	const struct run_header *h = &l->c->runs[l->run].run.header;

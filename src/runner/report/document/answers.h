@@ -27,7 +27,7 @@ struct answer_query {
 /* About the `n` phases of `list`, which have begun. */
 struct answer_query answer_query_of(const struct writer *w, const size_t *list, size_t n);
 
-/* Is q->answer about this workload: by its name, by its plane, or because it names neither? */
+/* Is q->answer about this workload: by its name, by its operation, or because it names neither? */
 bool answer_means(const struct writer *w, const struct answer_query *q, size_t workload);
 /* The same for any of the question's answers of this kind; and for a topic. */
 bool question_means(const struct writer *w, const struct answer_query *q,

@@ -585,7 +585,7 @@ void verdict_append_evidence(const struct loaded_run *t, const struct expect_res
 
 	if (j->verdict == VERDICT_PASS)
 		return;
-	if (row && field_find(row->fields, "plane")) {
+	if (row && field_find(row->fields, "operation")) {
 		for (size_t i = 0; i < p.plan->n_workloads; i++)
 			if (expectation_is_about(&t->f, x, i))
 				verdict_print_load(&p, i);

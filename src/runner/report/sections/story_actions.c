@@ -20,7 +20,7 @@ enum { STORY_ACTIONS_SHOWN = 8 };
 
 /* ---- what was done ---- */
 
-/* NULL: a step of a crash loop or of a rolling restart, or an earlier version recorded it. */
+/* NULL: the plan does not list it, such as a step of a crash loop or of a rolling restart. */
 const struct action_plan *story_action_plan(const struct findings *f,
 					    const struct action_finding *a)
 {

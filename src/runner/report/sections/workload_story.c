@@ -121,9 +121,8 @@ struct message sentence_workload(const struct findings *f, size_t workload)
 		"%s %s", operation_name(f->workloads[workload].operation), w->name);
 	struct message about = w->topic[0] ? message_text(w->topic) : MESSAGE_NONE;
 
-	if (workload_client_name(w))
-		message_append(&about, ", ",
-			       MESSAGE(WORKLOAD_CLIENT, workload_client_name(w)));
+	if (w->client)
+		message_append(&about, ", ", MESSAGE(WORKLOAD_CLIENT, w->client));
 	for (size_t i = 0; i < w->bootstrap_nodes.len; i++) {
 		struct message node = sentence_node(f, w->bootstrap_nodes.id[i]);
 

@@ -8,4 +8,4 @@ workloads:
 phases:
   - {name: steady, for: 4s}
   - {name: rerun, do: [kill-client: {workload: c, for: 1s}], for: 22s}
-expect: [outage: {plane: consume, at_most: 5s}]
+expect: [outage: {operation: consume, at_most: 5s}]

@@ -8,5 +8,5 @@ phases:
   - {name: enough for one partition per broker, do: [quota: 70KiB], for: 8s}
   - {name: one broker is stopped, do: [stop: broker-and-voter], for: 22s}
 expect:
-  - latency: {plane: produce, p95: 1s}
+  - latency: {operation: produce, p95: 1s}
   - lost: 0

@@ -10,5 +10,5 @@ phases:
   - {name: then a broker, do: [stop: {node: kafka1, timeout: 15s}], for: 18s}
   - {name: start again, do: [start: stopped], until: {served: all, timeout: 40s}}
 expect:
-  - outage: {plane: produce, at_most: 5s}
+  - outage: {operation: produce, at_most: 5s}
   - lost: 0

@@ -10,5 +10,5 @@ phases:
   - {name: zone east is lost, do: [kill: rack east], for: 22s}
   - {name: zone is back, do: [start: stopped], until: {served: all, timeout: 40s}}
 expect:
-  - outage: {plane: produce, at_most: 15s}
+  - outage: {operation: produce, at_most: 15s}
   - lost: 0

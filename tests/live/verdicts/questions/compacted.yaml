@@ -11,7 +11,7 @@ workloads:
 phases:
   - name: steady
     for: 6s
-    expect: [available: {plane: produce, at_least: 99%}]
+    expect: [available: {operation: produce, at_least: 99%}]
   - name: a replica is away
     do: [stop: leader of profiles/0]
     for: 14s

@@ -11,7 +11,7 @@ workloads:
 phases:
   - name: steady
     for: 5s
-    expect: [available: {plane: produce, at_least: 99%}]
+    expect: [available: {operation: produce, at_least: 99%}]
   - name: flapping
     do:
       - pause: {node: random 1 of followers of trades/0, for: 5s, as: sick}

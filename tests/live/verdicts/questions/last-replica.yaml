@@ -8,7 +8,7 @@ workloads:
 phases:
   - name: steady
     for: 6s
-    expect: [available: {plane: produce, at_least: 99%}]
+    expect: [available: {operation: produce, at_least: 99%}]
   - name: the followers leave
     do:
       - stop: {node: random 1 of followers of ledger/0, as: first}

@@ -8,7 +8,7 @@ workloads:
 phases:
   - name: steady
     for: 5s
-    expect: [available: {plane: produce, at_least: 99%}]
+    expect: [available: {operation: produce, at_least: 99%}]
   - name: a disk is replaced
     do: [wipe-disk: {node: minority, as: new}]
     until: {isr: full, timeout: 40s}

@@ -9,13 +9,13 @@ workloads:
 phases:
   - name: steady
     for: 6s
-    expect: [available: {plane: produce, at_least: 99%}]
+    expect: [available: {operation: produce, at_least: 99%}]
   - name: both followers are stopped
     do: [stop: followers of metrics/0]
     for: 15s
     expect:
-      - outage: {plane: produce, at_most: 3s}
-      - outage: {plane: consume, at_most: 3s}
+      - outage: {operation: produce, at_most: 3s}
+      - outage: {operation: consume, at_most: 3s}
   - name: recovery
     do: [start: stopped]
     until: {isr: full, timeout: 40s}

@@ -9,13 +9,13 @@ workloads:
 phases:
   - name: steady
     for: 5s
-    expect: [available: {plane: produce, at_least: 99%}]
+    expect: [available: {operation: produce, at_least: 99%}]
   - name: the pod is replaced
     do:
       - restart: {node: leader of events/0, new_address: true}
       - wait: {isr: full, timeout: 30s}
       - elect: preferred
     for: 42s
-    expect: [outage: {plane: produce, at_most: 5s}]
+    expect: [outage: {operation: produce, at_most: 5s}]
 expect:
   - lost: 0

@@ -9,13 +9,13 @@ workloads:
 phases:
   - name: steady
     for: 6s
-    expect: [available: {plane: produce, at_least: 99%}]
+    expect: [available: {operation: produce, at_least: 99%}]
   - name: coordinator dies
     do: [kill: coordinator of workers]
     for: 18s
     expect:
       - rebalances: {workload: workers, at_most: 0}
-      - outage: {plane: consume, at_most: 15s}
+      - outage: {operation: consume, at_most: 15s}
   - name: a member joins as it returns
     do:
       - start: stopped

@@ -9,11 +9,11 @@ workloads:
 phases:
   - name: steady
     for: 5s
-    expect: [available: {plane: produce, at_least: 99%}]
+    expect: [available: {operation: produce, at_least: 99%}]
   - name: lossy link
     do: [loss: {node: brokers, from: clients, percent: 20%, for: 20s}]
     for: 22s
-    expect: [latency: {plane: produce, p99: 1s}]
+    expect: [latency: {operation: produce, p99: 1s}]
   - name: recovery
     until: {served: all, timeout: 20s}
 expect:

@@ -9,13 +9,13 @@ workloads:
 phases:
   - name: steady
     for: 5s
-    expect: [available: {plane: produce, at_least: 99%}]
+    expect: [available: {operation: produce, at_least: 99%}]
   - name: the target is dead when the move begins
     do:
       - kill: {node: brokers except replicas of stock/0, for: 15s}
       - move: {partition: stock/0, to: "brokers except leader of stock/0", timeout: 40s}
     until: {isr: full, timeout: 45s}
-    expect: [outage: {plane: produce, at_most: 5s}]
+    expect: [outage: {operation: produce, at_most: 5s}]
   - {name: afterwards, for: 4s}
 expect:
   - lost: 0

@@ -9,7 +9,7 @@ workloads:
 phases:
   - name: steady
     for: 6s
-    expect: [available: {plane: produce, at_least: 99%}]
+    expect: [available: {operation: produce, at_least: 99%}]
   - name: the consumer is down
     do: [stop-client: ingest]
     for: 18s

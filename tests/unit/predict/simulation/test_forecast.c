@@ -561,7 +561,8 @@ TEST(the_rules_of_librdkafka_are_not_applied_to_other_clients)
 	     "{name: p, for: 15s, do: [elect: {type: preferred}]}]");
 	ck_assert_int_le(last_phase()->workloads[0].ns.most, 1200 * NS_PER_MS);
 	check_text_has("The times are those of Kafka's Java client;");
-	scenario.plan.workloads[0].is_java = false;
+	free(scenario.plan.workloads[0].client);
+	scenario.plan.workloads[0].client = xstrdup("another");
 	ck_assert(!last_phase()->workloads[0].has_claim);
 	check_text_has("No claim for w: there are rules only for librdkafka");
 }

@@ -20,7 +20,7 @@ LOOP_TEST(latency_counts_from_the_acknowledgement_or_from_sending, 2)
 	struct params *p = fake_expect(&judged_run, "latency", FAULT);
 	size_t reader = add_reader();
 
-	params_set(p, "plane", "consume", 0);
+	params_set(p, "operation", "consume", 0);
 	verdict_duration(p, "max", 30);
 	verdict_number(p, "end_to_end", _i);
 	verdict_expect(_i ? VERDICT_FAIL : VERDICT_PASS);
@@ -59,7 +59,7 @@ TEST(records_that_time_out_without_a_partition_are_an_outage)
 	for (int64_t ms = 15000; ms < 30000; ms += 50)
 		(void)fake_failed(&judged_run, checkout, -1, ms, ms + 3000,
 				  OUTCOME_REJECTED, -192);
-	params_set(p, "plane", "produce", 0);
+	params_set(p, "operation", "produce", 0);
 	verdict_duration(p, "at_most", 5000);
 	verdict_expect(VERDICT_FAIL);
 }

@@ -156,7 +156,7 @@ TEST(consuming_is_judged_apart_from_producing)
 		fake_received(&judged_run, c, checkout, seq, 0,
 			      t < 12000 || t >= 20000 ? t + 10 : 20000);
 	}
-	params_set(p, "plane", "consume", 0);
+	params_set(p, "operation", "consume", 0);
 	verdict_duration(p, "at_most", 5000);
 	verdict_expect(VERDICT_FAIL);
 	ck_assert_ptr_nonnull(strstr(said.expect_result[0].observed.en, "ledger"));

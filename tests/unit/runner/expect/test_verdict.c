@@ -220,7 +220,7 @@ TEST(a_plane_without_workloads_cannot_be_judged)
 	struct params *p = fake_expect(&judged_run, "outage", FAULT);
 
 	verdict_load(12000, 15000);
-	params_set(p, "plane", "consume", 0);
+	params_set(p, "operation", "consume", 0);
 	verdict_duration(p, "at_most", 5000);
 	verdict_expect(VERDICT_INCONCLUSIVE);
 }

@@ -22,7 +22,7 @@ static struct params *expect_outage(const char *operation, int64_t at_most_ms)
 {
 	struct params *p = fake_expect(&judged_run, "outage", FAULT);
 
-	params_set(p, "plane", operation, 0);
+	params_set(p, "operation", operation, 0);
 	verdict_duration(p, "at_most", at_most_ms);
 	return p;
 }
@@ -65,7 +65,7 @@ TEST(the_share_of_a_single_broker_is_its_own)
 
 	ask(17000);
 	p = fake_expect(&judged_run, "available", FAULT);
-	params_set(p, "plane", "metadata", 0);
+	params_set(p, "operation", "metadata", 0);
 	params_set(p, "node", "kafka3", 0);
 	params_set(p, "at_most", "75%", 750000);
 	verdict_expect(VERDICT_PASS); /* 50 of 200 */

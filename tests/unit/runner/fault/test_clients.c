@@ -71,7 +71,7 @@ static void setup(void)
 	add_workload("checkout", WORKLOAD_PRODUCE);
 	add_workload("flood", WORKLOAD_PRODUCE)->records = 1000;
 	add_workload("probe", WORKLOAD_REQUEST);
-	add_workload("jvm", WORKLOAD_PRODUCE)->is_java = true;
+	add_workload("jvm", WORKLOAD_PRODUCE)->client = xstrdup("java");
 	ctx.plan = &loads;
 	ctx.change_clients = change_clients;
 	ctx.running_members = running_members;

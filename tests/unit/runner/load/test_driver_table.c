@@ -24,9 +24,7 @@ LOOP_TEST(each_kind_is_found_and_can_do_what_its_row_says, ARRAY_LEN(all_ops))
 TEST(workloads_of_other_versions_have_a_kind)
 {
 	char later[] = "not yet invented";
-	struct workload_plan earlier = {.kind = WORKLOAD_CONSUME, .is_java = true};
 	struct workload_plan unknown = {.kind = WORKLOAD_PRODUCE, .client = later};
 
-	ck_assert_ptr_eq(driver_of(&earlier).ops, &java_consumer_ops);
 	ck_assert_ptr_eq(driver_of(&unknown).ops, &librdkafka_producer_ops);
 }

@@ -189,7 +189,7 @@ static size_t errors_with(const char *how_long)
 			       "topics: {t: {partitions: 1, replication: 1}}\n"
 			       "workloads: {w: {produce: t, rate: 1/s}}\n"
 			       "phases: [{name: p, for: 1s}]\n"
-			       "expect: [outage: {plane: produce, at_most: %s}]\n",
+			       "expect: [outage: {operation: produce, at_most: %s}]\n",
 			       how_long);
 	struct scenario_source src = {
 		.path = "x.yaml", .text = text, .len = strlen(text), .trust_files = true};

@@ -177,10 +177,10 @@ TEST(a_newer_format_is_refused_with_advice)
 {
 	struct kit k = kit_new();
 
-	kit_put_text(&k, "run.json", "{\"format\": 2, \"kchaos\": \"3.0\"}\n");
+	kit_put_text(&k, "run.json", "{\"format\": 3, \"kchaos\": \"3.0\"}\n");
 	refuse(&k,
-	       "/run.json: written by kchaos 3.0 in format 2; this version reads formats up to "
-	       "1: use that version or a newer one");
+	       "/run.json: written by kchaos 3.0 in format 3; this version reads formats up to "
+	       "2: use that version or a newer one");
 }
 
 TEST(a_newer_ledger_is_refused)

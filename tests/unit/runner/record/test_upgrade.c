@@ -84,3 +84,26 @@ TEST(a_service_that_was_left_out_names_what_it_lacks)
 	ck_assert_pstr_eq(t->aux_services[0].missing_image, "a");
 	ck_assert_pstr_eq(t->aux_services[1].missing_service, "app");
 }
+
+TEST(a_header_of_format_1_gets_the_names_of_today)
+{
+	json_t *root = json_loads(
+		"{\"format\": 1, \"topology\": {\"servers\": \"a:1\"}, \"plan\": {\"name\": \"watch\", \"topics\": [{}],"
+		"\"workloads\": [{\"is_java\": true, \"arrives\": [{\"kind\": \"command\", \"place\": \"table\"}]}],"
+		"\"expects\": [{\"params\": {\"plane\": \"admin\"}}]}}",
+		0, nullptr);
+	const char *client, *kind, *operation;
+	int is_canary;
+
+	header_upgrade(root);
+	ck_assert_int_eq(json_unpack(root, "{s{s[{sb}]s[{sss[{ss!}]}]s[{s{ss!}}]}}",
+				     "plan", "topics", "is_canary", &is_canary,
+				     "workloads", "client", &client, "arrives", "kind",
+				     &kind, "expects", "params", "operation", &operation),
+			 0);
+	ck_assert(is_canary);
+	ck_assert_str_eq(client, "java");
+	ck_assert_str_eq(kind, "table");
+	ck_assert_str_eq(operation, "admin");
+	json_decref(root);
+}

@@ -55,26 +55,3 @@ LOOP_TEST(every_action_has_a_valid_example, action_count())
 	ck_assert_str_eq(scenario.plan.phases[0].actions[1].kind, row->type.name);
 	free(phase);
 }
-
-static const char *const operation_keys[] = {"operation", "plane"};
-
-LOOP_TEST(both_names_of_the_operation_give_the_same_plan, ARRAY_LEN(operation_keys))
-{
-	char *phase = xasprintf("expect: [outage: {%s: consume, at_most: 5s}]",
-				operation_keys[_i]);
-
-	ck_assert_int_eq(parse_with(phase), 0);
-	ck_assert_str_eq(params_text(&scenario.plan.expects[0].params, "plane", ""),
-			 "consume");
-	ck_assert_ptr_null(params_get(&scenario.plan.expects[0].params, "operation"));
-	free(phase);
-}
-
-TEST(both_names_at_once_are_refused)
-{
-	ck_assert_int_ne(
-		parse_with(
-			"expect: [outage: {operation: produce, plane: consume, at_most: 5s}]"),
-		0);
-	ck_assert_ptr_nonnull(strstr(strbuf_text(&errors), "older name of 'operation'"));
-}

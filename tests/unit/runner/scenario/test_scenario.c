@@ -265,7 +265,7 @@ TEST(an_expectation_keeps_its_text_and_canonical_numbers)
 	x = &s.plan.expects[0];
 	ck_assert_str_eq(x->text, "available: {at_least: 99.9%}");
 	ck_assert_int_eq(params_num(&x->params, "at_least", 0), 999000);
-	ck_assert_str_eq(params_text(&x->params, "plane", ""), "produce");
+	ck_assert_str_eq(params_text(&x->params, "operation", ""), "produce");
 	ck_assert_int_eq(x->phase, 0);
 	scenario_release(&s);
 }
@@ -286,7 +286,8 @@ TEST(naming_a_consumer_is_naming_its_plane)
 
 	parse_good(&s, TOP "workloads: {ledger: {consume: payments}}\n" ONE_PHASE(
 			       "expect: [outage: {workload: ledger, at_most: 5s}]"));
-	ck_assert_str_eq(params_text(&s.plan.expects[0].params, "plane", ""), "consume");
+	ck_assert_str_eq(params_text(&s.plan.expects[0].params, "operation", ""),
+			 "consume");
 	scenario_release(&s);
 }
 

@@ -36,7 +36,7 @@ TEST(a_java_producer_is_idempotent_and_has_keys_for_every_partition)
 
 	ck_assert_int_eq(read_workload_of("{produce: t, client: java}"), 0);
 	w = &s.plan.workloads[0];
-	ck_assert(w->is_java);
+	ck_assert(workload_is_java(w));
 	ck_assert(w->idempotent);
 	ck_assert_int_eq(w->spread, SPREAD_KEY);
 	ck_assert_int_eq(w->keys, 5);
@@ -58,7 +58,7 @@ TEST(what_the_user_sets_stays)
 TEST(librdkafka_is_the_default)
 {
 	ck_assert_int_eq(read_workload_of("{produce: t, client: librdkafka}"), 0);
-	ck_assert(!s.plan.workloads[0].is_java);
+	ck_assert(!workload_is_java(&s.plan.workloads[0]));
 	ck_assert(!s.plan.workloads[0].idempotent);
 	ck_assert_int_eq(s.plan.workloads[0].spread, SPREAD_ROUND_ROBIN);
 }
@@ -66,7 +66,7 @@ TEST(librdkafka_is_the_default)
 TEST(a_java_consumer_reads_what_is_not_committed_unless_told)
 {
 	ck_assert_int_eq(read_workload_of("{consume: t, client: java, group: g}"), 0);
-	ck_assert(s.plan.workloads[0].is_java);
+	ck_assert(workload_is_java(&s.plan.workloads[0]));
 	ck_assert(!workload_reads_committed(&s.plan.workloads[0]));
 }
 

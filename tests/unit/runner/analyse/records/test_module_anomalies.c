@@ -135,7 +135,8 @@ LOOP_TEST(the_assignment_of_a_java_consumer_is_seen_after_its_records, 2)
 {
 	struct event ev = EVENT(WORKLOAD, MS(3020));
 
-	judged_run.run.header.plan.workloads[ledger].is_java = _i;
+	judged_run.run.header.plan.workloads[ledger].client = _i ? xstrdup("java")
+								 : nullptr;
 	store_records(3, "012", true);
 	receive_record(2, 2, 2001);
 	receive_record(1, 1, 3000);

@@ -77,7 +77,8 @@ static void add_java(void)
 	params_release(&w->config);
 	w->config = (struct params){0};
 	params_set(&w->config, "linger.ms", "7", 0);
-	w->is_java = w->idempotent = true;
+	w->client = xstrdup("java");
+	w->idempotent = true;
 	w->late_after_ns = 60 * NS_PER_S;
 	w->spread = SPREAD_KEY;
 	w->keys = 2; /* "0" and "1" are in different partitions */
@@ -282,7 +283,7 @@ LOOP_TEST(a_consumer_gets_its_options_and_its_end_ends_the_warm_up,
 	struct err e = {0};
 
 	w->group = xstrdup("g");
-	w->is_java = true;
+	w->client = xstrdup("java");
 	params_set(&w->config, consumer_options[_i].property, consumer_options[_i].value,
 		   0);
 	fake_engine_on(engine, "GET", "/containers/j1/logs",
@@ -305,7 +306,7 @@ TEST(a_member_of_a_group_gets_partitions_and_records)
 	char *events;
 
 	w->group = xstrdup("g");
-	w->is_java = true;
+	w->client = xstrdup("java");
 	strbuf_addstr(&log, AT "{\"timestamp\":1000,\"name\":\"partitions_assigned\","
 			       "\"partitions\":[{\"topic\":\"t\",\"partition\":0},"
 			       "{\"topic\":\"t\",\"partition\":1}]}\n");
@@ -400,7 +401,7 @@ TEST(a_member_is_killed_started_again_paused_and_stopped)
 	char *events;
 
 	w->group = xstrdup("g");
-	w->is_java = true;
+	w->client = xstrdup("java");
 	print_assignment("j1", "/j1/kill");
 	print_assignment("j2", "/j2/kill");
 	bench_start(&bench);
