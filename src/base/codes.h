@@ -292,7 +292,6 @@ enum code_kind {
 	  "the topic exists already with other settings")                                    \
 	X(TOPIC_NOT_MADE, 706, ENVIRONMENT,                                                  \
 	  "a topic could not be created, or has no leaders")                                 \
-	X(TOPIC_NOT_REMOVED, 707, ENVIRONMENT, "a topic could not be deleted")               \
 	X(CLIENT_REFUSED, 708, USAGE, "the Kafka client refused a topic")                    \
 	X(NAME_TAKEN, 709, USAGE,                                                            \
 	  "the adopted cluster already has a topic or group with this name")                 \

@@ -521,7 +521,7 @@ static struct value perf_p99(const struct metric_scope *s)
 }
 
 const struct metric workload_metrics[] = {
-	{"served in time", SENSE_MORE, metric_served_share, 0},
+	{"succeeded in time", SENSE_MORE, metric_served_share, 0},
 	{"answered", SENSE_NEITHER, metric_response_rate, 0},
 	{"longest outage", SENSE_LESS, metric_longest_outage, 0},
 	{"p50", SENSE_LESS, metric_latency, 5000},
@@ -622,7 +622,7 @@ const struct metric reconciliation_metrics[] = {
 	{"ids duplicated", SENSE_CHANCE, metric_ids, DAMAGE_DUPLICATED},
 	{"duplicated", SENSE_CHANCE, metric_records, RECORDS(tally.duplicated)},
 	{"reordered", SENSE_CHANCE, metric_records, RECORDS(tally.reordered)},
-	{"of unknown fate", SENSE_CHANCE, metric_unknown_outcomes, 0},
+	{"outcome unknown", SENSE_CHANCE, metric_unknown_outcomes, 0},
 	{"transactions committed", SENSE_CHANCE, metric_transactions,
 	 TRANSACTIONS(committed)},
 	{"transactions aborted", SENSE_CHANCE, metric_transactions,

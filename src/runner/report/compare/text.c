@@ -1,9 +1,9 @@
 /* text.c - a comparison as text. */
+#include "runner/report/text/text.h"
 #include "base/layout.h"
 #include "base/mem.h"
 #include "model/plan/client_kind.h"
 #include "runner/report/compare/parts.h"
-#include "runner/report/text/text.h"
 #include "runner/report/timeline/char_timeline.h"
 
 struct compare_output {
@@ -91,18 +91,10 @@ static void compare_print_unshared(const struct compare_output *p)
 	tree_close(p->tree);
 }
 
-/* JSON keeps the older names of these metrics. */
-static const char *compare_metric_label(const char *name)
-{
-	if (strcmp(name, "served in time") == 0)
-		return "succeeded in time";
-	return strcmp(name, "of unknown fate") == 0 ? "outcome unknown" : name;
-}
-
 static void compare_print_row(const struct compare_output *p, struct table *table,
 			      const struct compared *c)
 {
-	TABLE_ADD(table, compare_metric_label(c->what));
+	TABLE_ADD(table, c->what);
 	for (size_t i = 0; i < p->c->len; i++) {
 		enum difference d = compared_difference(c, i);
 		const struct value *v = &c->of[i];

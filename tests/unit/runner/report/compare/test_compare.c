@@ -195,7 +195,7 @@ LOOP_TEST(a_share_is_held_against_the_interval_of_both, ARRAY_LEN(shares))
 {
 	b.scheduled_load[0][1].served = shares[_i].served;
 	b.scheduled_load[0][1].late = 12000 - 12 - shares[_i].served;
-	ck_assert_int_eq(said("outage, produce checkout", "served in time"),
+	ck_assert_int_eq(said("outage, produce checkout", "succeeded in time"),
 			 shares[_i].want);
 }
 
@@ -321,7 +321,7 @@ TEST(a_run_that_was_cut_off_is_not_judged)
 	b.run.ended = false;
 	ck_assert_int_eq(said("outage, produce checkout", "longest outage"),
 			 DIFFERENCE_CAVEAT);
-	ck_assert_int_eq(said("whole run, produce checkout", "served in time"),
+	ck_assert_int_eq(said("whole run, produce checkout", "succeeded in time"),
 			 DIFFERENCE_CAVEAT);
 	ck_assert(!is_worse());
 }
@@ -340,20 +340,20 @@ TEST(only_what_both_have_is_compared_and_the_rest_is_named)
 	HAS(strbuf_text(&text), "workload 'metrics' of A was not measured: acks=0");
 	ck_assert(!is_compared("outage", "changes of controller"));
 	ck_assert(is_compared("steady", "changes of controller"));
-	ck_assert(!is_compared("steady, produce checkout", "served in time"));
+	ck_assert(!is_compared("steady, produce checkout", "succeeded in time"));
 }
 
 TEST(a_reader_is_not_compared_with_a_writer_of_its_name)
 {
 	workloads[0].kind = WORKLOAD_CONSUME;
-	ck_assert(!is_compared("outage, produce checkout", "served in time"));
+	ck_assert(!is_compared("outage, produce checkout", "succeeded in time"));
 	HAS(told(), "workload 'checkout' (consume) is in B and not in A");
 }
 
 TEST(a_phase_that_did_not_begin_is_named)
 {
 	b.phases[1].begun = false;
-	ck_assert(!is_compared("outage, produce checkout", "served in time"));
+	ck_assert(!is_compared("outage, produce checkout", "succeeded in time"));
 	HAS(told(), "phase 'outage' of B did not start");
 }
 
