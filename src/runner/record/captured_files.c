@@ -4,7 +4,6 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "runner/record/json_layout.h"
-#include "runner/record/json_line.h"
 
 static const char *const capture_note_kinds[CAPTURE_NOTE_KINDS + 1] = {
 	[NOTED_CONNECTION] = "connection",
@@ -78,7 +77,7 @@ static int capture_note_read(struct captured_files *files, const char *line, siz
 			     struct err *e)
 {
 	json_error_t why;
-	json_t *root = json_line_read(line, len, &why);
+	json_t *root = json_loadb(line, len, JSON_REJECT_DUPLICATES, &why);
 	int rc = 0;
 
 	if (!root)

@@ -3,7 +3,6 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "runner/record/json_layout.h"
-#include "runner/record/json_line.h"
 
 #define OF(type, kind, member) MEMBER(kind, struct type, member)
 
@@ -130,7 +129,7 @@ int description_from_json(struct description *d, const char *text, size_t n,
 			  struct err *e)
 {
 	json_error_t why;
-	json_t *root = json_line_read(text, n, &why);
+	json_t *root = json_loadb(text, n, JSON_REJECT_DUPLICATES, &why);
 	int rc = -1;
 
 	*d = (struct description){0};

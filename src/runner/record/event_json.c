@@ -3,7 +3,6 @@
 #include "base/secret.h"
 #include "base/utf8.h"
 #include "runner/record/json_layout.h"
-#include "runner/record/json_line.h"
 #include "runner/record/writer.h"
 
 static const char *const steps[] = {
@@ -343,7 +342,7 @@ enum event_line event_from_json(struct event *ev, const char *line, size_t n,
 {
 	size_t mark = utf8_mark_length(line, n);
 	json_error_t why;
-	json_t *root = json_line_read(line + mark, n - mark, &why);
+	json_t *root = json_loadb(line + mark, n - mark, JSON_REJECT_DUPLICATES, &why);
 	enum event_line result = EVENT_LINE_BAD;
 
 	*ev = (struct event)EVENT(NOTE, 0);
