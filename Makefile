@@ -5,7 +5,7 @@ MODE    ?= release
 PREFIX  ?= /usr/local
 DESTDIR ?=
 VERSION := 0.2.0
-PKGS    := libcurl jansson yaml-0.1 openssl libpcap zlib libzstd
+PKGS    := libcurl jansson yaml-0.1 openssl libpcap zlib libzstd liblz4
 BUILD   := build/$(MODE)$(if $(PORTABLE),-portable)
 # PORTABLE=1 links another os_*.c with the same objects.
 OBJECTS := $(BUILD:%-portable=%)

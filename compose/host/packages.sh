@@ -155,10 +155,9 @@ group_build() {
 	need libc6-dev c_headers
 	need pkg-config has pkg-config
 	libraries libcurl4-openssl-dev:libcurl libjansson-dev:jansson libyaml-dev:yaml-0.1 libssl-dev:openssl libpcap-dev:libpcap
-	libraries zlib1g-dev:zlib libzstd-dev:libzstd
+	libraries zlib1g-dev:zlib libzstd-dev:libzstd liblz4-dev:liblz4
 	if is_linux && [ "${LIBRDKAFKA:-}" != system ]; then
 		need curl has curl
-		libraries liblz4-dev:liblz4
 		# Debian's curl only recommends them.
 		if has dpkg; then need ca-certificates test -s "${SSL_CERT_FILE:-/etc/ssl/certs/ca-certificates.crt}"; fi
 	else

@@ -3,6 +3,7 @@
 #include "kafka/protocol/wire.h"
 
 #define ZLIB_CONST
+#include <lz4frame.h>
 #include <zlib.h>
 #include <zstd.h>
 
@@ -45,7 +46,47 @@ static bool decompress_zstd(const uint8_t *bytes, size_t n, struct strbuf *out)
 	return wanted == 0;
 }
 
-/* ---- snappy and LZ4: literals, and copies of earlier output ---- */
+/* Returns how many bytes the frame still needs, or an error of liblz4. */
+static size_t lz4_feed(LZ4F_dctx *z, const uint8_t *bytes, size_t n, struct strbuf *out)
+{
+	uint8_t piece[PIECE_BYTES];
+	size_t wanted, made;
+
+	do {
+		size_t taken = n;
+
+		made = sizeof(piece);
+		wanted = LZ4F_decompress(z, piece, &made, bytes, &taken, nullptr);
+		if (LZ4F_isError(wanted))
+			break;
+		strbuf_add(out, piece, made);
+		bytes += taken;
+		n -= taken;
+	} while (wanted && !out->overflow && (n > 0 || made > 0));
+	return wanted;
+}
+
+static bool decompress_lz4(const uint8_t *bytes, size_t n, struct strbuf *out)
+{
+	/* In message format 0, clients write a wrong checksum into the frame's header (KIP-57). */
+	static const uint8_t wrong_head[] = {0x04, 0x22, 0x4d, 0x18, 0x60, 0x40, 0x1a};
+	static const uint8_t right_head[] = {0x04, 0x22, 0x4d, 0x18, 0x60, 0x40, 0x82};
+	LZ4F_dctx *z;
+	size_t skipped = 0, wanted;
+
+	if (LZ4F_isError(LZ4F_createDecompressionContext(&z, LZ4F_VERSION)))
+		return false;
+	if (n >= sizeof(wrong_head) &&
+	    memcmp(bytes, wrong_head, sizeof(wrong_head)) == 0) {
+		skipped = sizeof(right_head);
+		(void)lz4_feed(z, right_head, skipped, out);
+	}
+	wanted = lz4_feed(z, bytes + skipped, n - skipped, out);
+	(void)LZ4F_freeDecompressionContext(z);
+	return wanted == 0;
+}
+
+/* ---- snappy, whose library is C++: literals, and copies of earlier output ---- */
 
 static bool input_is_left(const struct wire_reader *r, const struct strbuf *out)
 {
@@ -137,56 +178,6 @@ static bool decompress_snappy(const uint8_t *bytes, size_t n, struct strbuf *out
 		if (!snappy_read_block(input_part(&r, (uint32_t)wire_get_i32(&r)), out))
 			return false;
 	return !r.bad;
-}
-
-static size_t lz4_read_length(struct wire_reader *r, size_t in_token)
-{
-	size_t n = in_token;
-
-	for (size_t more = in_token == 15 ? 255 : 0; more == 255; n += more)
-		more = little_endian_read(r, 1);
-	return n;
-}
-
-static bool lz4_read_block(struct wire_reader r, struct strbuf *out)
-{
-	while (input_is_left(&r, out)) {
-		size_t token = little_endian_read(&r, 1), distance;
-
-		output_literal(&r, lz4_read_length(&r, token >> 4), out);
-		if (!input_is_left(&r, out))
-			break;
-		distance = little_endian_read(&r, 2);
-		output_copy(&r, distance, lz4_read_length(&r, token & 15) + 4, out);
-	}
-	return !r.bad;
-}
-
-static bool decompress_lz4(const uint8_t *bytes, size_t n, struct strbuf *out)
-{
-	enum {
-		MAGIC = 0x184D2204,
-		HAS_DICTIONARY = 1,
-		HAS_SIZE = 8,
-		HAS_BLOCK_SUMS = 16
-	};
-	const size_t is_plain = (size_t)1 << 31;
-	struct wire_reader r = wire_reader_of(bytes, n);
-	bool is_valid = little_endian_read(&r, 4) == MAGIC;
-	size_t flags = little_endian_read(&r, 1), size;
-
-	if (!is_valid || flags & HAS_DICTIONARY)
-		return false;
-	/* the largest size of a block, that of the content, and a checksum of this head */
-	(void)wire_get_bytes(&r, flags & HAS_SIZE ? 10 : 2);
-	while (is_valid && (size = little_endian_read(&r, 4)) != 0) {
-		if (size & is_plain)
-			output_literal(&r, size & ~is_plain, out);
-		else
-			is_valid = lz4_read_block(input_part(&r, size), out);
-		(void)wire_get_bytes(&r, flags & HAS_BLOCK_SUMS ? 4 : 0);
-	}
-	return is_valid && !r.bad;
 }
 
 bool decompress(unsigned codec, const uint8_t *bytes, size_t n, struct strbuf *out)

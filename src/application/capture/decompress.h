@@ -2,7 +2,6 @@
  * decompress.h - the four codecs of Kafka's record batches, as clients write them: gzip, snappy (raw,
  * or in the frames of Java's library), the frame format of LZ4, and zstd.
  *
- * Checksums of snappy and LZ4 are not verified; the broker does that.
  * Owner: the caller. Threads: any.
  */
 #ifndef CAPTURE_DECOMPRESS_H

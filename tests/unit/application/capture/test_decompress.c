@@ -17,7 +17,11 @@ static const struct {
 	{CODEC_SNAPPY, BYTES("\7\4ab\5\0"), NULL},      /* and from nowhere */
 	{CODEC_SNAPPY, BYTES("\10\4ab\5\2"), NULL},     /* shorter than it says */
 	{CODEC_SNAPPY, BYTES("\101\0a\376\1\0"), NULL}, /* beyond the limit */
-	{CODEC_LZ4, BYTES(LZ4_HEAD "\7\0\0\0\41ab\2\0\20z\0\0\0\0"), "abababaz"},
+	{CODEC_LZ4, BYTES(LZ4_HEAD "\22\0\0\0\41ab\2\0\300zzzzzzzzzzzz\0\0\0\0"),
+	 "abababazzzzzzzzzzzz"},
+	/* with the checksum of message format 0, and with a damaged one */
+	{CODEC_LZ4, BYTES("\x04\x22\x4d\x18\x60\x40\x1a\2\0\0\200ab\0\0\0\0"), "ab"},
+	{CODEC_LZ4, BYTES("\x04\x22\x4d\x18\x60\x40\x1b\2\0\0\200ab\0\0\0\0"), NULL},
 	{CODEC_LZ4, BYTES(LZ4_HEAD "\2\0\0\200ab\0\0\0\0"), "ab"},
 	{CODEC_LZ4, BYTES(LZ4_HEAD "\2\0\0\200ab"), NULL}, /* without its end */
 	{CODEC_LZ4, BYTES(LZ4_HEAD "\6\0\0\0\37a\1\0\377\0\0\0\0\0"),
