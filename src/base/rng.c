@@ -1,5 +1,7 @@
 #include "base/rng.h"
 
+#include "base/hash.h"
+
 #include <assert.h>
 #include <sys/random.h>
 
@@ -19,10 +21,8 @@ static uint64_t rotl(uint64_t x, int k)
 
 void rng_init(struct rng *r, uint64_t seed, const char *actor)
 {
-	uint64_t x = seed ^ 0xcbf29ce484222325ULL;
+	uint64_t x = hash_bytes(HASH_START ^ seed, actor, strlen(actor));
 
-	for (; *actor; actor++) /* FNV-1a of the name, on top of the seed */
-		x = (x ^ (unsigned char)*actor) * 0x100000001b3ULL;
 	for (size_t i = 0; i < ARRAY_LEN(r->s); i++)
 		r->s[i] = splitmix(&x);
 }

@@ -1,21 +1,12 @@
 #include "compose/name_index.h"
 
+#include "base/hash.h"
 #include "base/mem.h"
-
-/* FNV-1a */
-static uint64_t hash(const char *name)
-{
-	uint64_t h = UINT64_C(14695981039346656037);
-
-	for (; *name; name++)
-		h = (h ^ (unsigned char)*name) * UINT64_C(1099511628211);
-	return h;
-}
 
 /* The slot that holds the name, or the free one where it belongs. */
 static struct name_slot *find_slot(const struct name_index *x, const char *name)
 {
-	size_t i = (size_t)hash(name) & (x->n_slots - 1);
+	size_t i = (size_t)hash_bytes(HASH_START, name, strlen(name)) & (x->n_slots - 1);
 
 	while (x->slots[i].name && strcmp(x->slots[i].name, name) != 0)
 		i = (i + 1) & (x->n_slots - 1);

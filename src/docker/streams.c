@@ -1,6 +1,7 @@
 #include "docker/streams.h"
 
 #include "base/clock.h"
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "docker/call.h"
@@ -150,20 +151,14 @@ static struct engine_stream *engine_stream_start(struct streams *s, struct call 
 	return st;
 }
 
-/* FNV-1a over the data that identify an event, and over its receiver. */
+/* Of the data that identify an event, and of its receiver. */
 static uint64_t fingerprint(const struct engine_stream *st, const struct engine_event *ev)
 {
 	const char *const texts[] = {ev->type, ev->action, ev->id, ev->container};
-	uint64_t h = UINT64_C(14695981039346656037);
+	uint64_t h = hash_number(HASH_START, (uint64_t)ev->time_ns ^ (uintptr_t)st->arg);
 
-	h ^= (uint64_t)ev->time_ns ^ (uint64_t)(uintptr_t)st->arg;
-	h *= UINT64_C(1099511628211);
 	for (size_t i = 0; i < ARRAY_LEN(texts); i++)
-		for (const char *p = texts[i];; p++) {
-			h = (h ^ (unsigned char)*p) * UINT64_C(1099511628211);
-			if (!*p)
-				break;
-		}
+		h = hash_bytes(h, texts[i], strlen(texts[i]) + 1);
 	return h;
 }
 

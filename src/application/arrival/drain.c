@@ -1,5 +1,6 @@
 #include "application/arrival/drain.h"
 
+#include "base/hash.h"
 #include "base/mem.h"
 #include "model/plan/path.h"
 
@@ -90,7 +91,7 @@ static uint64_t drain_tally(const struct drain *d, struct drain_stage *s)
 
 	s->missing = 0;
 	for (size_t seq = 0; seq < r->n_seqs; seq++) {
-		digest = digest * UINT64_C(0x100000001b3) + r->counts[seq];
+		digest = hash_number(digest, r->counts[seq]);
 		s->missing += drain_lacks(d, s, seq);
 	}
 	return digest;

@@ -3,6 +3,7 @@
 #include "application/arrival/table_filter.h"
 #include "application/arrival/table_row.h"
 #include "application/stores/script.h"
+#include "base/hash.h"
 #include "base/http_target.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -95,14 +96,6 @@ static bool stage_is_cancelled(const void *arg)
 
 /* ---- a topic ---- */
 
-static uint64_t stage_digest(uint64_t digest, const void *bytes, size_t n)
-{
-	for (size_t i = 0; i < n; i++)
-		digest = (digest ^ ((const unsigned char *)bytes)[i]) *
-			 UINT64_C(0x100000001b3);
-	return digest;
-}
-
 void stage_search_text(struct stage_reader *r, const void *bytes, size_t n)
 {
 	id_search_feed(&r->search, bytes, n);
@@ -161,14 +154,13 @@ static void stage_on_record(void *arg, const struct kmessage *m)
 	r->read++;
 	r->position = (struct id_position){m->partition, m->offset,
 					   kmessage_timestamp(m, &is_append_time)};
-	r->key = m->key_len ? stage_digest((uint64_t)m->partition << 32 | 1, m->key,
-					   m->key_len)
+	r->key = m->key_len ? hash_bytes((uint64_t)m->partition << 32 | 1, m->key,
+					 m->key_len)
 			    : 0;
 	r->is_dead_letter = record_is_dead_letter(m, r->plan->target);
-	r->digest = stage_digest(stage_digest(1, m->key, m->key_len), m->value,
-				 m->value_len);
+	r->digest = hash_bytes(hash_bytes(1, m->key, m->key_len), m->value, m->value_len);
 	for (size_t i = 0; kmessage_header(m, i, &header, &len); i++)
-		r->digest = stage_digest(r->digest, header, len);
+		r->digest = hash_bytes(r->digest, header, len);
 	stage_search_part(r, m->key, m->key_len);
 	stage_search_part(r, m->value, m->value_len);
 	for (size_t i = 0; kmessage_header(m, i, &header, &len); i++)
@@ -241,7 +233,7 @@ static void stage_search_row(struct stage_reader *r, const char *row, size_t n)
 
 	r->read++;
 	r->row_is_failed = row_marks_failure(row);
-	r->digest = stage_digest(1, row, n);
+	r->digest = hash_bytes(1, row, n);
 	stage_search_text(r, row, n);
 	while ((row = row_next_binary(row, &column)))
 		stage_search_part(r, strbuf_text(&column), column.len);

@@ -1,5 +1,6 @@
 #include "application/stores/row.h"
 
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
@@ -98,17 +99,12 @@ static size_t row_member_length(const char *at)
 	return column_is_bookkeeping(name) ? strcspn(at, ",{}[\t") : 0;
 }
 
-static uint64_t row_mix(uint64_t digest, uint64_t more)
-{
-	return (digest ^ more) * UINT64_C(0x100000001b3);
-}
-
 static uint64_t row_cell_digest(const struct row_cell *c, int64_t now_s)
 {
 	uint64_t digest = 1;
 
 	for (const char *at = c->name; *at; at++)
-		digest = row_mix(digest, (unsigned char)*at);
+		digest = hash_number(digest, (unsigned char)*at);
 	for (size_t i = 0; i < c->len;) {
 		const char *at = c->value + i;
 		size_t skipped = row_member_length(at);
@@ -117,7 +113,7 @@ static uint64_t row_cell_digest(const struct row_cell *c, int64_t now_s)
 		    (i == 0 || !isalnum((unsigned char)at[-1])))
 			skipped = row_date_length(at) + row_epoch_length(at, now_s);
 		if (!skipped)
-			digest = row_mix(digest, (unsigned char)*at);
+			digest = hash_number(digest, (unsigned char)*at);
 		i += skipped ? skipped : 1;
 	}
 	return digest ^ digest >> 29;

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/file.h"
+#include "base/hash.h"
 #include "base/layout.h"
 #include "base/mem.h"
 #include "runner/cluster/project.h"
@@ -79,16 +80,14 @@ static void own_labels(const struct label_set *l, const char *role, struct pair_
 
 static uint64_t hash_text(uint64_t hash, const char *text)
 {
-	for (; text && *text; text++)
-		hash = (hash ^ (uint8_t)*text) * UINT64_C(1099511628211);
-	return (hash ^ 0xff) * UINT64_C(1099511628211);
+	return hash_number(hash_bytes(hash, text, text ? strlen(text) : 0), 0xff);
 }
 
 /* Compose looks only whether there is one; it cannot be its own, which depends on its sources. */
 static void config_hash(const struct service *s, char out[65])
 {
 	for (size_t word = 0; word < 4; word++) {
-		uint64_t hash = UINT64_C(14695981039346656037) + word;
+		uint64_t hash = HASH_START + word;
 
 		hash = hash_text(hash, s->spec.image);
 		for (size_t i = 0; i < s->n_env; i++)

@@ -1,6 +1,7 @@
 #include "runner/fault/journal_file.h"
 
 #include "base/file.h"
+#include "base/hash.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/os.h"
@@ -18,16 +19,6 @@
 
 enum { MAX_BYTES = 16 * 1024 * 1024, LINE_MAX_BYTES = 16 * 1024 };
 
-/* FNV-1a. Detects incomplete and damaged lines, not manipulation. */
-static uint32_t journal_line_checksum(const char *text, size_t n)
-{
-	uint32_t h = UINT32_C(2166136261);
-
-	for (size_t i = 0; i < n; i++)
-		h = (h ^ (unsigned char)text[i]) * UINT32_C(16777619);
-	return h;
-}
-
 /* ---- reading ---- */
 
 /* False: the line is damaged. */
@@ -43,9 +34,7 @@ static bool journal_file_read_line(const char *line, size_t n, journal_line_fn *
 	sum = strstr(text, " ~");
 	if (!sum || strlen(text) != n)
 		return false;
-	if (strtoul(sum + 2, &end, 16) !=
-		    journal_line_checksum(text, (size_t)(sum - text)) ||
-	    *end)
+	if (strtoul(sum + 2, &end, 16) != hash32(text, (size_t)(sum - text)) || *end)
 		return false;
 	*sum = '\0';
 	fn(arg, text);
@@ -109,8 +98,7 @@ int journal_file_append(struct journal_file *f, struct err *e, const char *fmt, 
 	va_start(ap, fmt);
 	strbuf_vaddf(&b, fmt, ap);
 	va_end(ap);
-	strbuf_addf(&b, " ~%08" PRIx32 "\n",
-		    journal_line_checksum(b.buf + from, b.len - from));
+	strbuf_addf(&b, " ~%08" PRIx32 "\n", hash32(b.buf + from, b.len - from));
 	if (file_write_all(f->fd, b.buf, b.len) && fsync(f->fd) == 0) {
 		f->end += (off_t)b.len;
 	} else {

@@ -1,5 +1,6 @@
 #include "runner/record/merged_logs.h"
 
+#include "base/hash.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
@@ -145,7 +146,7 @@ void merged_logs_release(struct merged_logs *all)
 
 uint64_t log_line_shape(const char *text)
 {
-	uint64_t hash = UINT64_C(14695981039346656037);
+	uint64_t hash = HASH_START;
 
 	for (const unsigned char *p = (const unsigned char *)text; *p;) {
 		uint64_t with_word = hash;
@@ -153,7 +154,7 @@ uint64_t log_line_shape(const char *text)
 
 		for (; isalnum(*p) || *p == '-' || *p == '_' || *p >= 0x80; p++) {
 			has_digit |= isdigit(*p) != 0;
-			with_word = (with_word ^ *p) * UINT64_C(1099511628211);
+			with_word = hash_number(with_word, *p);
 		}
 		hash = has_digit ? hash : with_word;
 		p += *p != 0;
