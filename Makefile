@@ -64,7 +64,7 @@ endif
 
 # pkg-config is silent here, because `make setup` may have yet to install the packages. See the rule for `flags`.
 PKG_CFLAGS  := $(shell $(PKG_CONFIG) --cflags $(PKGS) 2>/dev/null)
-LIBS        := $(RDKAFKA_LIBS) $(shell $(PKG_CONFIG) --libs $(PKGS) 2>/dev/null) -lm
+LIBS        := $(RDKAFKA_LIBS) $(shell $(PKG_CONFIG) --libs $(PKGS) 2>/dev/null) -lm $(if $(filter Darwin,$(shell uname -s)),-liconv)
 # CPPFLAGS, CFLAGS and LDFLAGS are the user's. They come last, so they win. The compile rules set MODE_FLAGS and OWN_FLAGS.
 MODE_FLAGS   = $(FLAGS_$(MODE))
 OWN_FLAGS   :=

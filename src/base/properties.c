@@ -177,35 +177,26 @@ bool properties_parse(const char *text, struct pair_list *out)
 	return properties_each(text, properties_set_pair, out);
 }
 
-static void properties_to_utf8(struct strbuf *text)
-{
-	size_t mark = utf8_mark_length(strbuf_text(text), text->len);
-	struct strbuf converted = STRBUF_INIT;
-
-	if (mark)
-		strbuf_drop_front(text, mark);
-	if (utf8_is_valid(strbuf_text(text), text->len))
-		return;
-	for (size_t i = 0; i < text->len; i++)
-		properties_add_char(&converted, (unsigned char)text->buf[i]);
-	strbuf_release(text);
-	*text = converted;
-}
-
 int properties_load(const char *path, struct pair_list *out, struct err *e)
 {
-	struct strbuf text = STRBUF_INIT;
-	int rc = file_read(path, PROPERTIES_FILE_MAX, &text, e);
+	SCOPED(strbuf_release) struct strbuf text = {};
 
-	properties_to_utf8(&text);
-	if (rc == 0 && strlen(strbuf_text(&text)) < text.len)
-		rc = err_set(e, CODE_NO_TEXT,
-			     "'%s' is UTF-16, or no text at all: save it as UTF-8", path);
-	if (rc == 0 && !properties_parse(strbuf_text(&text), out))
-		rc = err_set(e, CODE_FILE_SIZE, "'%s' has more than %d properties", path,
-			     PROPERTIES_MAX);
-	strbuf_release(&text);
-	return rc;
+	if (file_read(path, PROPERTIES_FILE_MAX, &text, e) < 0)
+		return -1;
+	(void)utf8_from_marked(&text);
+	if (strlen(strbuf_text(&text)) < text.len)
+		return err_set(e, CODE_NO_TEXT,
+			       "'%s' is not UTF-8 text: save it as UTF-8", path);
+	if (!properties_parse(strbuf_text(&text), out))
+		return err_set(e, CODE_FILE_SIZE, "'%s' has more than %d properties",
+			       path, PROPERTIES_MAX);
+	for (const struct text_pair *p = out->items; p && p < out->items + out->len; p++)
+		if (!utf8_is_valid(p->value, strlen(p->value)))
+			return err_set(
+				e, CODE_NO_TEXT,
+				"'%s': the value of '%s' is not UTF-8 text: save the file as UTF-8",
+				path, p->key);
+	return 0;
 }
 
 char *properties_unescape(const char *value)

@@ -17,7 +17,7 @@ enum { PROPERTIES_MAX = 2000 };
 /* A later line with the same key replaces an earlier one. */
 bool properties_parse(const char *text, struct pair_list *out);
 
-/* Adds those of a file in UTF-8, with or without a byte-order mark, or else in ISO-8859-1. */
+/* Adds those of a file in UTF-8, or with a byte-order mark. Comments may be in any encoding. */
 int properties_load(const char *path, struct pair_list *out, struct err *e);
 
 /* One setting and where its key and value begin, as bytes from the text's begin. */

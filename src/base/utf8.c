@@ -1,5 +1,10 @@
 #include "base/utf8.h"
 
+#include "base/mem.h"
+#include "base/str.h"
+
+#include <iconv.h>
+
 struct code_point_range {
 	uint32_t from, to;
 };
@@ -59,6 +64,41 @@ size_t utf8_decode(const char *p, size_t n, uint32_t *out_char)
 size_t utf8_mark_length(const char *p, size_t n)
 {
 	return n >= 3 && memcmp(p, "\xEF\xBB\xBF", 3) == 0 ? 3 : 0;
+}
+
+/* Converts what follows the mark. A text that is not in this encoding stays as it is. */
+static void utf8_convert(struct strbuf *text, const char *encoding)
+{
+	iconv_t converter = iconv_open("UTF-8", encoding);
+	size_t left = text->len - 2, room = 2 * text->len;
+	SCOPED(text_free) char *converted = xcalloc(room, 1);
+	char *from = text->buf + 2, *to = converted;
+
+	if ((intptr_t)converter == -1)
+		return;
+	if (iconv(converter, &from, &left, &to, &room) != SIZE_MAX) {
+		strbuf_clear(text);
+		strbuf_add(text, converted, (size_t)(to - converted));
+	}
+	(void)iconv_close(converter);
+}
+
+enum text_mark utf8_from_marked(struct strbuf *text)
+{
+	size_t mark = utf8_mark_length(text->buf, text->len);
+
+	if (mark) {
+		strbuf_drop_front(text, mark);
+		return TEXT_WITH_MARK;
+	}
+	/* glibc has UCS-2 built in. UTF-16 needs a module, which the container lacks. */
+	if (str_starts(strbuf_text(text), "\xFF\xFE"))
+		utf8_convert(text, "UCS-2LE");
+	else if (str_starts(strbuf_text(text), "\xFE\xFF"))
+		utf8_convert(text, "UCS-2BE");
+	else
+		return TEXT_PLAIN;
+	return TEXT_UTF16;
 }
 
 bool utf8_is_cut(const char *p, size_t n)

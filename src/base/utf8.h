@@ -20,6 +20,11 @@ size_t utf8_decode(const char *p, size_t n, uint32_t *out_char);
 /* Length of the byte-order mark that a text begins with: Notepad and spreadsheets write one. 0: none. */
 size_t utf8_mark_length(const char *p, size_t n);
 
+enum text_mark { TEXT_PLAIN, TEXT_WITH_MARK, TEXT_UTF16 };
+
+/* Drops the byte-order mark of a file, and converts it to UTF-8 if the mark says UTF-16. Other bytes stay as they are. */
+enum text_mark utf8_from_marked(struct strbuf *text);
+
 /* Does the first character need more than `n` bytes (n > 0)? */
 bool utf8_is_cut(const char *p, size_t n);
 

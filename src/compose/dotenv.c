@@ -414,10 +414,9 @@ void dotenv_read(const struct dotenv_file *file, struct pair_list *out)
 		return;
 	rc = file_read(file->path, DOTENV_MAX, &text, &e);
 	if (rc == 0 && strlen(strbuf_text(&text)) != text.len)
-		rc = err_set(
-			&e, CODE_NO_TEXT,
-			"%s: the file is not UTF-8 but looks like UTF-16: save it as UTF-8",
-			file->path);
+		rc = err_set(&e, CODE_NO_TEXT,
+			     "%s: the file is not UTF-8 text: save it as UTF-8",
+			     file->path);
 	if (rc < 0 || dotenv_read_text(file, strbuf_text(&text), out, &e) < 0)
 		diags_report(file->diags, e.code, file->at, "%s", e.msg);
 	strbuf_release(&text);

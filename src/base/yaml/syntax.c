@@ -38,32 +38,19 @@ static bool is_printable(uint32_t c)
 	       c != 0xFFFE && c != 0xFFFF;
 }
 
-/* With a mark in front, or with every other byte a NUL: the first character of such a file is ASCII. */
-static bool is_utf16(const struct source *s)
-{
-	unsigned char first = (unsigned char)s->text[0];
-
-	return first == 0xFF || first == 0xFE ||
-	       (s->len > 1 && !s->text[0] != !s->text[1]);
-}
-
 static void source_report_bad_char(const struct source *s, size_t offset, uint32_t c,
 				   struct diags *d)
 {
 	struct ypos at = source_position_at(s, offset);
 	unsigned byte = (unsigned char)s->text[offset];
 
-	if (offset < 2 && (c == UTF8_BAD || c == 0) && is_utf16(s))
-		diags_report_at(
-			d, CODE_NO_TEXT, &(struct ypos){.source = s},
-			"the file is not UTF-8 but looks like UTF-16: save it as UTF-8");
-	else if (c == UTF8_BAD)
+	if (c == UTF8_BAD)
 		diags_report_at(d, CODE_NO_TEXT, &at,
 				"byte 0x%02x is not UTF-8 text: save the file as UTF-8",
 				byte);
 	else if (c == 0)
 		diags_report_at(d, CODE_NO_TEXT, &at,
-				"a NUL byte: this is not a text file");
+				"a NUL byte: this is not UTF-8 text");
 	else
 		diags_report_at(d, CODE_NO_TEXT, &at,
 				"character U+%04X is not allowed in YAML", (unsigned)c);

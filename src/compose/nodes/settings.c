@@ -372,7 +372,7 @@ static char *shown_path(const struct service *s, const char *path)
 static void settings_read_text(struct settings_reader *r, const char *shown,
 			       struct strbuf *text)
 {
-	enum text_encoding encoding = text_make_plain(text);
+	enum text_mark encoding = utf8_from_marked(text);
 	struct source *file = xcalloc(1, sizeof(*file));
 
 	source_init(file, shown, strbuf_text(text), text->len);

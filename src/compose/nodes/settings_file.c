@@ -292,24 +292,6 @@ void settings_file_release(struct settings_file *f)
 	*f = (struct settings_file){0};
 }
 
-enum text_encoding text_make_plain(struct strbuf *text)
-{
-	size_t mark = utf8_mark_length(text->buf, text->len), kept = 0;
-
-	if (mark > 0) {
-		strbuf_drop_front(text, mark);
-		return TEXT_WITH_MARK;
-	}
-	if (text->len < 2 || !memchr(text->buf, '\0', text->len))
-		return TEXT_PLAIN;
-	for (size_t i = 0; i < text->len; i++)
-		if (text->buf[i] && (unsigned char)text->buf[i] < 0x80)
-			text->buf[kept++] = text->buf[i];
-	text->buf[kept] = '\0';
-	text->len = kept;
-	return TEXT_UTF16;
-}
-
 static void note_roles(void *arg, const struct property *p)
 {
 	bool *found = arg;
@@ -333,7 +315,7 @@ static bool has_roles(const struct service *s, const char *path)
 	bool found = false;
 
 	if (service_file_read(s, path, &text, &ignored) == 0) {
-		(void)text_make_plain(&text);
+		(void)utf8_from_marked(&text);
 		found = settings_file_has_roles(strbuf_text(&text));
 	}
 	strbuf_release(&text);

@@ -18,12 +18,6 @@ struct settings_file {
 void settings_file_find(const struct service *s, struct settings_file *out);
 void settings_file_release(struct settings_file *f);
 
-/* How a file was saved. Kafka reads only the first sort. */
-enum text_encoding { TEXT_PLAIN, TEXT_WITH_MARK, TEXT_UTF16 };
-
-/* Makes plain text of it, as far as settings need it. */
-enum text_encoding text_make_plain(struct strbuf *text);
-
 /* Of an existing container: the files that may have its settings, once the start scripts were read. */
 void settings_file_candidates(const struct service *s, struct text_list *out);
 

@@ -2,11 +2,11 @@
 
 #include "base/file.h"
 #include "base/mem.h"
+#include "base/utf8.h"
 #include "cli/open/hosts.h"
 #include "cli/open/node_access.h"
 #include "cli/open/nodes.h"
 #include "cli/open/project.h"
-#include "compose/nodes/settings_file.h"
 #include "predict/input/live_state.h"
 #include "predict/input/stated_facts.h"
 #include "predict/input/tool_output.h"
@@ -42,7 +42,7 @@ static int what_if_read_file(const char *path, struct cluster_state *out, struct
 			  : file_read(path, TOOL_OUTPUT_MAX, &text, e);
 
 	if (rc == 0) {
-		(void)text_make_plain(&text); /* PowerShell writes UTF-16 */
+		(void)utf8_from_marked(&text); /* PowerShell writes UTF-16 */
 		rc = tool_output_read(out, strbuf_text(&text), text.len,
 				      is_stdin ? "standard input" : path, e);
 	}

@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "base/secret.h"
+#include "base/utf8.h"
 #include "compose/mounted_secrets.h"
 #include "compose/nodes/settings_file.h"
 #include "compose/service_files.h"
@@ -57,7 +58,7 @@ static int read_files(struct engine *en, struct service *s, const char *id,
 			en, id, paths->items[i], SERVICE_FILE_MAX, &text, &why);
 
 		if (got == ENGINE_DONE) {
-			(void)text_make_plain(&text);
+			(void)utf8_from_marked(&text);
 			pair_list_set(&s->files, paths->items[i], strbuf_text(&text));
 			found = until_roles &&
 				settings_file_has_roles(strbuf_text(&text));

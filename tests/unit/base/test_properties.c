@@ -1,5 +1,6 @@
 /* base/properties.h: escapes and encodings of a file. */
 #include "base/file.h"
+#include "base/mem.h"
 #include "base/properties.h"
 #include "scratch.h"
 #include "unit.h"
@@ -20,7 +21,7 @@ static const struct {
 	const char *text, *value;
 } files[] = {
 	{"k=gr\\u00FCn", "gr\u00fcn"},
-	{"k=gr\xfcn", "gr\u00fcn"},
+	{"# gr\xfcn\r\nk=v\r\n", "v"},
 	{"k=gr\u00fcn", "gr\u00fcn"},
 	{"\xEF\xBB\xBFk=v", "v"},
 	{"\\u006b=\\u20ac1", "\u20ac1"},
@@ -41,11 +42,22 @@ LOOP_TEST(values_become_utf8, ARRAY_LEN(files))
 	pair_list_release(&all);
 }
 
-TEST(utf16_is_refused)
+LOOP_TEST(utf16_is_read_by_its_mark, 2)
 {
-	struct pair_list all = {0};
-	struct err e = {0};
+	SCOPED(pair_list_release) struct pair_list all = {};
+	struct err e = {};
 
-	ck_assert_int_eq(load("\xFF\xFEk\0=\0v\0", 8, &all, &e), -1);
+	ck_assert_int_eq(load(_i ? "\xFE\xFF\0k\0=\x04\x4F" : "\xFF\xFEk\0=\0\x4F\x04", 8,
+			      &all, &e),
+			 0);
+	ck_assert_str_eq(pair_list_get(&all, "k"), "\u044f");
+}
+
+LOOP_TEST(what_is_no_utf8_is_refused, 2)
+{
+	SCOPED(pair_list_release) struct pair_list all = {};
+	struct err e = {};
+
+	ck_assert_int_eq(load(_i ? "k=gr\xfcn" : "k\0=\0v\0", 6, &all, &e), -1);
 	ck_assert_int_eq(e.code, CODE_NO_TEXT);
 }

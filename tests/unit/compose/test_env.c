@@ -72,9 +72,8 @@ TEST(a_file_in_utf_16_is_refused_by_its_name)
 		 "A\0=\0"
 		 "1\0\n\0",
 		 10);
-	check_said(
-		load("    env_file: a.env\n", false),
-		"a.env: the file is not UTF-8 but looks like UTF-16: save it as UTF-8");
+	check_said(load("    env_file: a.env\n", false),
+		   "a.env: the file is not UTF-8 text: save it as UTF-8");
 	ck_assert_ptr_null(compose);
 }
 

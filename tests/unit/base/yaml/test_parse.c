@@ -187,7 +187,10 @@ static const struct {
 	 "      |    ^\n"},
 	{"\xff\xfe"
 	 "a",
-	 "a.yaml: error: the file is not UTF-8 but looks like UTF-16: save it as UTF-8\n"},
+	 "a.yaml:1:1: error: byte 0xff is not UTF-8 text: save the file as UTF-8\n"
+	 "    1 | \xEF\xBF\xBD\xEF\xBF\xBD"
+	 "a\n"
+	 "      | ^\n"},
 	{"b: 1\na: \x07\n", "a.yaml:2:4: error: character U+0007 is not allowed in YAML\n"
 			    "    2 | a: \xEF\xBF\xBD\n"
 			    "      |    ^\n"},
@@ -280,7 +283,7 @@ TEST(a_nul_byte_is_refused)
 	struct reading *r = read_bytes("a: x\0y\n", 7);
 
 	ck_assert_str_eq(r->said,
-			 "a.yaml:1:5: error: a NUL byte: this is not a text file\n"
+			 "a.yaml:1:5: error: a NUL byte: this is not UTF-8 text\n"
 			 "    1 | a: x\xEF\xBF\xBDy\n"
 			 "      |     ^\n");
 	done(r);
