@@ -40,7 +40,6 @@ phases:
   - name: {en: one killed, ru: авария первого брокера}
     do:
       - kill: {node: random 1 of brokers, as: first}
-    settle: true
     for: 14s                             # its session ends after 9 s
     expect:
       # Who waits for all replicas waits for the dead one, whoever leads.
@@ -56,7 +55,6 @@ phases:
   - name: {en: another killed, ru: авария второго брокера}
     do:
       - kill: {node: random 1 of brokers, as: second}
-    settle: true
     for: 14s
 
   - name: {en: one broker, ru: один брокер}

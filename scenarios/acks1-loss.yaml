@@ -41,7 +41,6 @@ phases:
     do:
       - kill: {node: leader of payments/0, as: old-leader}
       - unpause: paused
-    settle: true
     for: 16s
     expect:
       - quorum: {leader: present, within: 10s}

@@ -46,7 +46,6 @@ phases:
   - name: {en: controller stopped, ru: остановка контроллера}
     do:
       - stop: controllers
-    settle: true
     for: 4s
     expect:
       - quorum: {leader: absent, within: 4s}
@@ -65,7 +64,6 @@ phases:
     do:
       # It asks the controller first, and waits for its answer until SIGKILL ends it.
       - stop: {node: leader of payments/0, timeout: 8s, as: first}
-    settle: true
     for: 2s
 
   - name: {en: a dead broker nobody replaces, ru: брокер некому заменить}

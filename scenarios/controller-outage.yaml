@@ -35,7 +35,6 @@ phases:
   - name: {en: without its controller, ru: авария контроллера}
     do:
       - kill: broker-and-voter of controller
-    settle: true
     until: {served: all, timeout: 40s}
     expect:
       - controller_changes: {at_least: 1}

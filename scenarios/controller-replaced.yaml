@@ -51,7 +51,6 @@ phases:
   - name: {en: another node down, ru: остановка другого узла}
     do:
       - stop: random 1 of voters except same as replaced
-    settle: true
     until: {served: all, timeout: 40s}
 
   - name: {en: running with the new voter, ru: работа с новым участником}

@@ -42,7 +42,6 @@ phases:
   - name: {en: another node down, ru: остановка другого узла}
     do:
       - stop: random 1 of brokers except same as replaced
-    settle: true
     until: {served: all, timeout: 40s}
 
   - name: {en: running on the new disk, ru: работа с новым диском}

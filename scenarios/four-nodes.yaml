@@ -36,7 +36,6 @@ phases:
   - name: {en: one of four down, ru: отключён один узел}
     do:
       - stop: {node: minority, as: first}
-    settle: true
     for: 8s
     expect:
       - quorum: {leader: present, within: 8s}
@@ -45,7 +44,6 @@ phases:
   - name: {en: two of four down, ru: отключены два узла}
     do:
       - stop: {node: quorum-breaking, as: second}    # counting the one that is down: one more
-    settle: true
     for: 8s
     expect:
       - quorum: {leader: absent, within: 8s}
@@ -61,7 +59,6 @@ phases:
   - name: {en: three of four down, ru: отключены три узла}
     do:
       - kill: {node: random 1, as: third}            # no quorum would let it shut down gracefully
-    settle: true
     for: 3s
 
   - name: {en: one left, ru: остался один узел}

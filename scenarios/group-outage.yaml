@@ -40,7 +40,6 @@ phases:
   - name: {en: coordinator killed, ru: авария координатора}
     do:
       - kill: {node: coordinator of ledger, at: 1s}    # the last request of "steady" is answered
-    settle: true
     until: {served: all, timeout: 40s}
     expect:
       - outage: {operation: consume, at_most: 24s}

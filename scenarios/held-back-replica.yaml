@@ -39,7 +39,6 @@ phases:
   - name: {en: one replica down, ru: остановка одной реплики}
     do:
       - stop: {node: random 1 of followers of payments/0, as: held}
-    settle: true
     for: 6s
     expect:
       - isr: {topic: payments, full: false}
@@ -56,7 +55,6 @@ phases:
   - name: {en: the others die, ru: авария остальных реплик}
     do:
       - kill: {node: brokers except same as held, as: ahead}
-    settle: true
     for: 14s                             # their sessions end after 9 s
 
   - name: {en: nobody may lead, ru: лидером стать некому}

@@ -56,9 +56,7 @@ phases:
   - name: {en: "5a: controller stopped", ru: "5a: остановка контроллера"}
     do:
       - stop: {node: controller, as: first}
-    settle: true
     for: 20s
-    wait_for_programs: true
     expect:
       - controller_changes: {at_least: 1}
       - quorum: {leader: present, within: 20s}
@@ -68,7 +66,6 @@ phases:
   - name: {en: "5b: the next one stopped", ru: "5b: остановка следующего"}
     do:
       - stop: {node: controller, as: second}
-    settle: true
     until: {quorum: absent, timeout: 60s}
 
   - name: {en: "5b: one node of three", ru: "5b: один узел из трёх"}
@@ -90,7 +87,6 @@ phases:
     do:
       - wait: {isr: 2}
     until: {served: event-writer, timeout: 90s}
-    wait_for_programs: true
 
   - name: {en: "5c: two nodes of three", ru: "5c: два узла из трёх"}
     settle: true
@@ -105,7 +101,6 @@ phases:
       - start: stopped
       - wait: {nodes: in-sync, timeout: 90s}
     until: {served: all, timeout: 2m}
-    wait_for_programs: true
 
   - name: {en: "5d: all three nodes", ru: "5d: все три узла"}
     for: 8s

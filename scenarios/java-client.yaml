@@ -35,7 +35,6 @@ phases:
   - name: {en: killed, ru: авария брокера}
     do:
       - kill: {node: leader of orders/0, at: 500ms}    # the last records of "steady" are answered
-    settle: true
     until: {served: all, timeout: 60s}
     expect:
       # Java's client waits 10 s for a dead broker to answer, and 20 s the next time.
@@ -50,7 +49,6 @@ phases:
   - name: {en: shut down gracefully, ru: штатная остановка}
     do:
       - stop: leader of orders/0
-    settle: true
     for: 15s
     expect:
       - outage: {operation: produce, at_most: 10s}

@@ -32,7 +32,6 @@ phases:
   - name: {en: leader killed, ru: авария лидера}
     do:
       - kill: {node: leader of payments/0, as: old-leader}
-    settle: true
     until: {served: all, timeout: 40s}
     expect:
       # The broker's session (9 s) must end first; longer when the node was the active controller too.

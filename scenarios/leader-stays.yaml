@@ -38,7 +38,6 @@ phases:
   - name: {en: one broker down, ru: один брокер остановлен}
     do:
       - stop: broker-and-voter
-    settle: true
     for: 8s
     expect:
       - leaders: {topic: payments, are: elsewhere, within: 6s}

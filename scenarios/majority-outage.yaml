@@ -31,7 +31,6 @@ phases:
   - name: {en: two nodes down, ru: авария двух узлов}
     do:
       - kill: broker-and-voter of majority    # with the active controller among them
-    settle: true
     for: 5s
     expect:
       - quorum: {leader: absent, within: 4s}

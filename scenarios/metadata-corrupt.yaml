@@ -33,7 +33,6 @@ phases:
     do:
       - kill: {node: minority, as: damaged}
       - corrupt: {node: same as damaged, what: metadata, how: garble, bytes: 2KiB}
-    settle: true
     for: 12s
     expect:
       - quorum: {leader: present, within: 5s}
@@ -48,7 +47,6 @@ phases:
   - name: {en: its vote counts, ru: кворум зависит от этого узла}
     do:
       - stop: controller
-    settle: true
     for: 7s
     expect:
       - quorum: {leader: present, within: 6s}

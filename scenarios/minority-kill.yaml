@@ -34,7 +34,6 @@ phases:
   - name: {en: one node killed, ru: авария одного узла}
     do:
       - kill: broker-and-voter
-    settle: true
     until: {served: all, timeout: 40s}
     expect:
       # The broker's session, and the time that clients need to find the new leaders.

@@ -35,7 +35,6 @@ phases:
   - name: {en: one node down, ru: остановка одного узла}
     do:
       - stop: broker-and-voter           # SIGTERM, as docker stop; kill: is SIGKILL
-    settle: true                         # wait for the failover, as long as this cluster needs
     until: {served: all, timeout: 20s}   # a phase lasts a time, or until something is true
     expect:
       - outage: {operation: produce, at_most: 5s}    # the longest outage of any workload and partition

@@ -30,7 +30,6 @@ phases:
   - name: {en: Kafka is away, ru: без Kafka}
     do:
       - kill: brokers
-    settle: true
     for: 10s
     expect:
       - outage: {operation: produce, at_least: 8s}

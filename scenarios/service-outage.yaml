@@ -47,7 +47,6 @@ phases:
   - name: {en: one node down, ru: авария одного узла}
     do:
       - kill: {node: broker-and-voter, at: 500ms}    # the last request of "steady" is answered
-    settle: true
     for: 20s
     expect:
       - outage: {operation: http, at_most: 18s}
@@ -57,7 +56,6 @@ phases:
     do:
       - kill: random 1
       - wait: 1s
-    settle: true
     for: 12s
     expect:
       - outage: {operation: http, at_least: 8s}

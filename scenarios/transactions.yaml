@@ -43,7 +43,6 @@ phases:
   - name: {en: first broker killed, ru: авария первого брокера}
     do:
       - kill: {node: leader of orders/0, as: first, at: 2s}    # the last commit of "steady" is done
-    settle: true
     until: {served: all, timeout: 60s}
     expect:
       - outage: {workload: checkout, at_most: 30s}
@@ -56,7 +55,6 @@ phases:
   - name: {en: second broker killed, ru: авария второго брокера}
     do:
       - kill: {node: random 1 of all but same as first, as: second}
-    settle: true
     until: {served: all, timeout: 60s}
     expect:
       - outage: {workload: checkout, at_most: 30s}
@@ -69,7 +67,6 @@ phases:
   - name: {en: last broker killed, ru: авария третьего брокера}
     do:
       - kill: {node: all but same as first except same as second, as: last}
-    settle: true
     until: {served: all, timeout: 60s}
     expect:
       - outage: {workload: checkout, at_most: 30s}

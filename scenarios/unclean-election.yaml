@@ -41,7 +41,6 @@ phases:
       - kill: {node: leader of payments/0, as: ahead}
       - unpause: same as behind
       - elect: {type: unclean, topic: payments, timeout: 40s}
-    settle: true
     until: {served: all, timeout: 60s}   # and it is written to again
 
   - name: {en: the one that was ahead returns, ru: прежний лидер возвращается}

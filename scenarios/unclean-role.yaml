@@ -36,6 +36,7 @@ phases:
     do:
       - stop: leader of payments/0
       - unpause: paused
+    settle: false
     for: 7s
     expect:
       - leaders: {topic: payments, are: present}

@@ -35,6 +35,7 @@ phases:
     do:
       - kill: {node: hosts of leader of payments/0, as: gone}
       - stop-engine: same as gone
+    settle: false
     for: 30s
     expect:
       - quorum: {leader: present, within: 10s}

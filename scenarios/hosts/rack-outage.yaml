@@ -37,7 +37,6 @@ phases:
   - name: {en: one rack gone, ru: отказ стойки}
     do:
       - kill: racks of leader of payments/0
-    settle: true
     for: 30s
     expect:
       # The dead broker stays in the ISR until its session (9 s) ends.

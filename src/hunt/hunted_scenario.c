@@ -400,6 +400,8 @@ static void hunted_add_episode(struct hunted_writer *w, size_t i)
 	strbuf_addf(&w->out, "    do: [wait: 2s]\n    until: {%s",
 		    hunted_clients_condition(w));
 	hunted_add_time(&w->out, ", timeout: ", w->space->recovery_ns, "}\n");
+	if (ynode_get(w->root, "programs"))
+		strbuf_addstr(&w->out, "    wait_for_programs: false\n");
 }
 
 char *hunted_scenario_text(const struct ynode *root, const struct hunt_space *space,

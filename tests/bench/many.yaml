@@ -28,6 +28,7 @@ phases:
   - name: steady
     for: 20s
   - name: one-broker-less
+    settle: false
     for: 20s
     do:
       - kill: kafka2

@@ -28,9 +28,9 @@ workloads:
   other: {produce: t, rate: 50/s}
   reader: {consume: t, group: g, members: 2}
 phases:
-  - {name: first, do: [kill: random 1], for: 15s}
+  - {name: first, settle: false, do: [kill: random 1], for: 15s}
   - {name: back, do: [start: stopped], for: 15s}
-  - {name: second, do: [kill: leader of t/0], for: 15s}
+  - {name: second, settle: false, do: [kill: leader of t/0], for: 15s}
 YAML
 	judge_cpu "plan with $partitions partitions" "$limit" plan_seconds
 done

@@ -21,12 +21,15 @@ static int cmd_explain_scenario(const char *path, struct strbuf *out, struct err
 	struct scenario s;
 	int rc = scenario_load_adopted(&s, path, &d);
 
-	if (rc == 0)
+	if (rc == 0) {
+		/* Without the cluster, each name counts as that of a Kafka node. */
+		scenario_default_waits(&s, &(struct topology){});
 		explain_plan(&s.plan, live_columns(), out);
-	else
+	} else {
 		rc = err_set(e, CODE_FILE_INVALID,
 			     "'%s' has errors; `kchaos validate %s` lists them", path,
 			     path);
+	}
 	scenario_release(&s);
 	diags_release(&d);
 	return rc;

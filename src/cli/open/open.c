@@ -131,7 +131,7 @@ static struct compose *scenario_load_own_compose(const struct scenario *s)
 	return c;
 }
 
-static void scenario_check_with_compose(const struct scenario *s, const struct compose *c,
+static void scenario_check_with_compose(struct scenario *s, const struct compose *c,
 					bool is_other, struct diags *d)
 {
 	struct compose *own = is_other ? scenario_load_own_compose(s) : NULL;
@@ -286,7 +286,7 @@ static int scenario_load_with_compose(const struct cli *cli, const char *name,
 }
 
 struct scenario_trial {
-	const struct scenario *scenario;
+	struct scenario *scenario;
 	bool is_other; /* the Compose file is not the scenario's own */
 };
 
@@ -303,7 +303,7 @@ static bool scenario_fits(const void *arg, const struct compose *c)
 }
 
 /* The fewest nodes, more than the file has, with which the scenario is accepted; 0: that does not help. */
-static int nodes_that_help(const struct cli *cli, const struct scenario *s,
+static int nodes_that_help(const struct cli *cli, struct scenario *s,
 			   const struct compose *c /* or NULL */, const struct diags *d)
 {
 	struct compose_opts opts = compose_opts_of(&s->plan);

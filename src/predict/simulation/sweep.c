@@ -77,7 +77,7 @@ void sweep_scenario(const struct sweep *s, const struct sweep_fault *f, const ch
 	if (f->for_ns)
 		strbuf_addf(out, ", for: %.0fs", ns_to_s(f->for_ns));
 	strbuf_addf(out,
-		    "}\n    for: %.0fs\n    expect:\n"
+		    "}\n    for: %.0fs\n    settle: false\n    expect:\n"
 		    "      - outage: {workload: all, at_most: 1m}\n"
 		    "      - outage: {workload: leader, at_most: 1m}\n",
 		    ns_to_s(SWEEP_PHASE_NS));

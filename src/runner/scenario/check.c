@@ -116,7 +116,7 @@ void scenario_check_selectors(const struct scenario *s, const struct topology *t
 		scenario_check_actions(s, ynode_get(phase->value, "do"), t, d);
 }
 
-int scenario_check(const struct scenario *s, const struct topology *t, struct diags *d)
+int scenario_check(struct scenario *s, const struct topology *t, struct diags *d)
 {
 	size_t before = diags_count_errors(d);
 
@@ -126,6 +126,7 @@ int scenario_check(const struct scenario *s, const struct topology *t, struct di
 	}
 	if (!scenario_check_needs(s, t, d))
 		return -1;
+	scenario_default_waits(s, t);
 	scenario_check_topics(s, t, d);
 	scenario_check_java(s, t, d);
 	check_bootstraps(s, t, d);

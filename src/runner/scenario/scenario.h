@@ -74,8 +74,11 @@ int scenario_parse_action(struct scenario *s, const char *text, const struct top
 
 void scenario_release(struct scenario *s);
 
-/* Second stage, with the cluster's nodes. Returns -1 when it added errors. */
-int scenario_check(const struct scenario *s, const struct topology *t, struct diags *d);
+/* Second stage, with the cluster's nodes. It sets the defaults that depend on them. Returns -1 when it added errors. */
+int scenario_check(struct scenario *s, const struct topology *t, struct diags *d);
+
+/* Its step that sets `settle` and `wait_for_programs` of the phases that do not give them. */
+void scenario_default_waits(struct scenario *s, const struct topology *t);
 
 /* The part of it that also works after errors of the first stage. */
 void scenario_check_selectors(const struct scenario *s, const struct topology *t,

@@ -481,7 +481,7 @@ def choose_phases(
     expect = dice.sample(service_expectations(dice, workloads) + state_expectations(dice), 2)
     phases: list[Mapping] = [
         {"name": "steady", "for": "2s"},
-        {"name": "fault", "do": actions, "for": "8s", "expect": expect},
+        {"name": "fault", "do": actions, "settle": False, "for": "8s", "expect": expect},
     ]
     is_lasting = any("for" not in keys for action in actions for keys in action.values())
     if chance(dice, 0.6):

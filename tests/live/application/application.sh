@@ -26,6 +26,7 @@ phases:
     for: 8s
   - name: without a majority
     do: [kill: majority]
+    settle: false
     for: 10s
   - name: recovery
     do: [start: stopped]

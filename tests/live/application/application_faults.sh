@@ -91,6 +91,7 @@ phases:
     do:
       - stop: kafka3
       - restart-application: {evict: true, except: spared}
+    settle: false
     for: 1s
 expect: [exited: 0]
 YAML

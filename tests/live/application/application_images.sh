@@ -70,6 +70,7 @@ phases:
     do:
       - command: {on: bus, run: 'test "$$WORD" = outer'}
       - kill: needed
+    settle: false
     for: 3s
 expect: [lost: 0]
 YAML

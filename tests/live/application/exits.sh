@@ -29,7 +29,7 @@ cluster: {compose: compose.yaml}
 topics: {t: {partitions: 1, replication: 1}}
 workloads: {writer: {produce: t, rate: 10/s}}
 phases:
-  - {name: killed, do: [kill: idle], for: 1s, expect: [exited: 0]}
+  - {name: killed, settle: false, do: [kill: idle], for: 1s, expect: [exited: 0]}
   - name: crashes
     do:
       - command: {on: "worker, phoenix", run: "(sleep 2; touch /tmp/end) >/dev/null 2>&1 &"}

@@ -50,7 +50,7 @@ workloads:
     drain_quiet: 6s
 phases:
   - {name: steady, for: 3s}
-  - {name: down, do: [kill: kafka1], for: 4s}
+  - {name: down, settle: false, do: [kill: kafka1], for: 4s}
   - {name: back, do: [start: kafka1, wait: {isr: full, timeout: 90s}], until: {served: all}}
   - {name: after, for: 4s}
 expect: [lost: 0, duplicated: 0]

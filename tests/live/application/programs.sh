@@ -64,7 +64,7 @@ phases:
     expect: [stalled: {group: worker, at_least: 4s}]
   - {name: leader, do: [kill: {node: leader of busiest partition, for: 15s}], for: 17s, expect: [stalled: {topic: orders, at_least: 4s}]}
   - {name: back, until: {nodes: in-sync}}
-  - {name: coordinator, do: [stop: coordinator of worker], until: {caught_up: worker}}
+  - {name: coordinator, settle: false, do: [stop: coordinator of worker], until: {caught_up: worker}}
 expect:
   - stalled: {topic: all, at_most: 90s}
   - lag: {group: worker, records: 0, at: end}

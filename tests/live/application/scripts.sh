@@ -17,8 +17,8 @@ topics: {t: {partitions: 1, replication: 1}}
 workloads: {w: {produce: t, rate: 5/s}}
 phases:
   - {name: calm, until: {traffic: any, timeout: 30s}}
-  - {name: late, do: [pause: {node: kafka1, for: 1s}, command: touch first], until: {served: w, timeout: 30s}, wait_for_programs: true}
-  - {name: never, do: [command: touch second], until: {served: w, timeout: 8s}, wait_for_programs: true}
+  - {name: late, do: [pause: {node: kafka1, for: 1s}, command: touch first], until: {served: w, timeout: 30s}}
+  - {name: never, do: [command: touch second], until: {served: w, timeout: 8s}}
 expect: [lost: 0]
 END
 cat >late.py <<'END'

@@ -29,7 +29,7 @@ topics: {payments: {partitions: 1, replication: 2, config: {min.insync.replicas:
 workloads: {writer: {program: python3 $work/writer.py, role: producer}}
 phases:
   - {name: traffic, until: {traffic: payments}}
-  - {name: one replica is left, do: [stop: {node: followers of payments/0, as: behind}], for: 8s}
+  - {name: one replica is left, settle: false, do: [stop: {node: followers of payments/0, as: behind}], for: 8s}
   - name: it dies
     do:
       - kill: leader of payments/0

@@ -26,6 +26,7 @@ phases:
   - name: kafka1 stops
     do:
       - stop: kafka1
+    settle: false
     for: 10s
   - name: clients start again
     do:

@@ -18,6 +18,7 @@ phases:
   - {name: steady, for: 4s}
   - name: stopped in order
     do: [stop: leader of t/0]
+    settle: false
     for: 8s
   - name: clients killed
     do:

@@ -13,6 +13,7 @@ phases:
   - name: coordinator killed
     do:
       - kill: coordinator of checkout
+    settle: false
     for: 25s
 expect:
   - torn_transactions: 0

@@ -22,6 +22,7 @@ phases:
       - unpause: same as behind
       - elect: {type: unclean, topic: orders, timeout: 40s}
       - wait: 3s
+    settle: false
     until: {isr: 1, timeout: 60s}
   - name: the one that was ahead returns
     do:

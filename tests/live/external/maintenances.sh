@@ -75,7 +75,7 @@ refuses_faults() {
 		    start: $nodes_command start \$\$KCHAOS_NODE_ID
 		topics: {kchaos-t: {partitions: 1, replication: 2}}
 		workloads: {writer: {produce: kchaos-t, rate: 10/s}}
-		phases: [{name: stopped, do: [stop: node 2], for: 1s}]
+		phases: [{name: stopped, do: [stop: node 2], settle: false, for: 1s}]
 		expect: [lost: 0]
 	YAML
 	refused K254 run faults.yaml "--allow-faults=$(<kafka/cluster-id)"

@@ -26,6 +26,7 @@ phases:
       - heal
       - disconnect: {node: kafka2, as: unplugged}
       - kill: kafka3
+    settle: false
     for: 8s
     expect:
       - controller_changes: {at_least: 0}
@@ -40,6 +41,7 @@ phases:
       - kill: kafka2
       - disconnect: kafka3
       - cpu: {node: kafka1, limit: 0.5}
+    settle: false
     for: 3s
 
 expect:

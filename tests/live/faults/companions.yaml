@@ -10,6 +10,7 @@ phases:
   - name: stopped
     do:
       - stop: "${KCHAOS_TEST_COMPANION}"
+    settle: false
     for: 5s
     expect:
       - isr: {topic: orders, full: true}
@@ -31,6 +32,7 @@ phases:
       - kill: {node: "kafka1, idle", for: 3s}
       - wait: 4s
       - kill: idle
+    settle: false
     for: 6s
 expect:
   - lost: 0

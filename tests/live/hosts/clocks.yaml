@@ -14,6 +14,7 @@ phases:
   - name: one gone
     do:
       - kill: host c
+    settle: false
     for: 17s
     expect:
       - isr: {topic: payments, full: false, within: 16s}

@@ -21,6 +21,7 @@ phases:
       - stop: brokers of host c
       - pause: {node: "controllers of host c, controllers of host b", at: 18s, for: 1s}
       - pause: {node: controllers of host a, at: 22s, for: 1s}
+    settle: false
     for: 25s
 
 expect:

@@ -91,6 +91,7 @@ phases:
       - restart-application: {hang: 10ms}
       - refuse-writes: {topic: payments, for: 20ms}
       - scale-group: {workload: ledger, members: 3, for: 10ms}
+    settle: false
     for: 1s
   - name: by themselves
     do:
@@ -114,4 +115,5 @@ phases:
             - kill: {node: random 1}
               weight: 2
             - disconnect: {node: random 1, for: 10ms}
+    settle: false
     for: 1s

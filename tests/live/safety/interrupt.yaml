@@ -19,6 +19,7 @@ phases:
   - name: two nodes down
     do:
       - kill: majority
+    settle: false
     for: 2m
 expect:
   - lost: 0

@@ -14,7 +14,7 @@ workloads:
   producer: {produce: orders, rate: 50/s, late_after: 10s}
 phases:
   - {name: steady, for: 1s}
-  - {name: down, do: [kill: brokers], for: 30s}
+  - {name: down, settle: false, do: [kill: brokers], for: 30s}
 expect: [lost: 0]
 YAML
 

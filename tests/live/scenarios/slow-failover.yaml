@@ -12,6 +12,7 @@ phases:
   - name: one node killed
     do:
       - kill: leader of orders/0
+    settle: false
     for: 14s
     expect:
       - outage: {operation: produce, at_most: 3s}

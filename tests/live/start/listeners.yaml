@@ -19,6 +19,7 @@ phases:
       - isr: {topic: payments, at_least: 3}
   - name: one broker down
     do: [stop: random 1 of brokers]
+    settle: false
     for: 5s
   - name: back
     do: [start: stopped]

@@ -30,6 +30,7 @@ phases:
     do:
       - kill: $first
       - $next_round
+    settle: false
     for: 1s
     expect:
       - partitions: {offline: 0, within: 40s}

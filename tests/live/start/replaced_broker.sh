@@ -47,7 +47,7 @@ workloads:
   orders: {produce: orders, rate: 20/s, late_after: 5s}
 phases:
   - {name: steady, for: 2s}
-  - {name: one node stops, do: [stop: kafka1], for: 3s}
+  - {name: one node stops, settle: false, do: [stop: kafka1], for: 3s}
 expect:
   - lost: 0
 EOF

@@ -16,6 +16,7 @@ phases:
   - name: killed
     do:
       - kill: controller
+    settle: false
     for: 22s
     expect:
       - quorum: {leader: present, within: 20s}

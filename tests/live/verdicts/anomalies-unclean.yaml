@@ -12,6 +12,7 @@ phases:
   - name: one replica is left
     do:
       - stop: {node: followers of payments/0, as: behind}
+    settle: false
     for: 4s
   - name: it dies
     do:

@@ -24,6 +24,7 @@ phases:
   - name: without a controller
     do:
       - kill: controllers
+    settle: false
     for: 5s
     expect:
       - quorum: {leader: absent}
@@ -31,6 +32,7 @@ phases:
   - name: and a broker killed
     do:
       - kill: {node: leader of payments/0, as: dead}
+    settle: false
     for: 12s                              # longer than a session, which nobody ends
     expect:
       - outage: {workload: checkout, at_least: 8s}

@@ -14,6 +14,7 @@ phases:
   - name: fault
     do:
       - kill: random 1
+    settle: false
     for: 10s
 expect:
   - lost: 0

@@ -11,8 +11,8 @@ workloads:
   creator: {ask: admin, every: 500ms, timeout: 4s, late_after: 2s}
 phases:
   - {name: steady, for: 2s}
-  - {name: first, do: [stop: {node: controller, as: first}], for: 7s}
-  - {name: second, do: [stop: controller], for: 15s}
+  - {name: first, settle: false, do: [stop: {node: controller, as: first}], for: 7s}
+  - {name: second, settle: false, do: [stop: controller], for: 15s}
   - {name: back, do: [start: same as first], until: {served: writer, timeout: 90s}}
   - {name: after, for: 3s}
 expect:

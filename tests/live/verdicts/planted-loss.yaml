@@ -17,6 +17,7 @@ phases:
     do:
       - kill: leader of fragile/0
       - unpause: paused
+    settle: false
     until: {quorum: present, timeout: 40s}
   - name: a new leader
     for: 14s

@@ -23,6 +23,7 @@ phases:
   - name: without its controller
     do:
       - kill: controller
+    settle: false
     for: 18s
     expect:
       - outage: {workload: checkout, at_least: 4s}

@@ -18,6 +18,7 @@ phases:
   # For longer than the first start has taken: only that shows who needs kafka1.
   - name: the application restarts
     do: [stop: kafka1, wait: 6s, restart-application, wait: 20s]
+    settle: false
     until: {quorum: present, timeout: 90s}
   - name: all brokers again
     do: [start: kafka1, wait: {nodes: in-sync}, wait: 5s]

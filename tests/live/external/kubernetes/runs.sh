@@ -23,7 +23,7 @@ topics: {t: {partitions: 3, replication: 3}}
 workloads: {writer: {produce: t, rate: 30/s}}
 phases:
   - {name: steady, for: 2s}
-  - {name: killed, do: [kill: controller], until: {nodes: in-sync, timeout: 90s}}
+  - {name: killed, settle: false, do: [kill: controller], until: {nodes: in-sync, timeout: 90s}}
   - {name: back, until: {served: all, timeout: 60s}}
 expect: [controller_changes: {at_least: 1}, lost: 0]
 YAML

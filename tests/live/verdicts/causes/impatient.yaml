@@ -9,6 +9,7 @@ phases:
   - {name: steady, for: 4s}
   - name: fault
     do: [kill: leader of events/0]
+    settle: false
     for: 22s
 expect:
   - rejected: 0

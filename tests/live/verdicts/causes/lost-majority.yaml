@@ -6,6 +6,6 @@ workloads:
   writer: {produce: logs, rate: 30/s}
 phases:
   - {name: steady, for: 3s}
-  - {name: nodes die, do: [kill: majority], for: 22s}
+  - {name: nodes die, settle: false, do: [kill: majority], for: 22s}
 expect:
   - outage: {workload: writer, at_most: 20s}

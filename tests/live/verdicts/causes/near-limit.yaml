@@ -12,5 +12,5 @@ workloads:
   c6: {consume: t}
 phases:
   - {name: limited, do: [rate: {node: brokers, per_second: 960KiB, direction: out}], for: 3s}
-  - {name: one stops, do: [stop: broker-and-voter], for: 20s}
+  - {name: one stops, settle: false, do: [stop: broker-and-voter], for: 20s}
 expect: [available: {workload: p, at_least: 80%}]

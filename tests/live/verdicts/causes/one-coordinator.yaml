@@ -7,6 +7,6 @@ workloads:
   reader: {consume: logs, group: processing, client: java}
 phases:
   - {name: steady, for: 4s}
-  - {name: one broker is down, do: [kill: coordinator of processing], for: 40s}
+  - {name: one broker is down, settle: false, do: [kill: coordinator of processing], for: 40s}
 expect:
   - outage: {workload: reader, at_most: 30s}

@@ -7,7 +7,7 @@ workloads:
   reader: {consume: logs, group: processing}
 phases:
   - {name: steady, for: 4s}
-  - {name: one broker is down, do: [stop: random 1 of followers of __consumer_offsets/0], for: 3s}
+  - {name: one broker is down, settle: false, do: [stop: random 1 of followers of __consumer_offsets/0], for: 3s}
   - name: the application restarts
     do: [stop-client: reader, start-client: reader]
     for: 16s

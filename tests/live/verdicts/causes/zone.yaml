@@ -7,7 +7,7 @@ workloads:
   reader: {consume: orders, group: billing}
 phases:
   - {name: steady, for: 4s}
-  - {name: zone east is lost, do: [kill: rack east], for: 22s}
+  - {name: zone east is lost, settle: false, do: [kill: rack east], for: 22s}
   - {name: zone is back, do: [start: stopped], until: {served: all, timeout: 40s}}
 expect:
   - outage: {operation: produce, at_most: 15s}

@@ -5,5 +5,5 @@ workloads:
   writer: {produce: t, rate: 20/s, acks: all}
 phases:
   - {name: steady, for: 2s}
-  - {name: crash, do: [kill: leader of t/0], for: 7s}
+  - {name: crash, settle: false, do: [kill: leader of t/0], for: 7s}
 expect: [lost: 0]

@@ -14,6 +14,7 @@ phases:
     expect: [available: {operation: produce, at_least: 99%}]
   - name: a replica is away
     do: [stop: leader of profiles/0]
+    settle: false
     for: 14s
   - name: it returns and leads
     do:

@@ -13,6 +13,7 @@ phases:
     do:
       - stop: {node: random 1 of followers of ledger/0, as: first}
       - stop: {node: followers of ledger/0 except same as first, as: second}
+    settle: false
     for: 8s
   - name: the leader loses its power and returns first
     do:

@@ -14,6 +14,7 @@ phases:
     until: {isr: full, timeout: 40s}
   - name: the active controller dies
     do: [kill: controller]
+    settle: false
     for: 20s
     expect:
       - quorum: {leader: present, within: 10s}

@@ -12,6 +12,7 @@ phases:
     expect: [available: {operation: produce, at_least: 99%}]
   - name: both followers are stopped
     do: [stop: followers of metrics/0]
+    settle: false
     for: 15s
     expect:
       - outage: {operation: produce, at_most: 3s}

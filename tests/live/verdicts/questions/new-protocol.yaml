@@ -12,6 +12,7 @@ phases:
     expect: [available: {operation: produce, at_least: 99%}]
   - name: coordinator dies
     do: [kill: coordinator of workers]
+    settle: false
     for: 18s
     expect:
       - rebalances: {workload: workers, at_most: 0}

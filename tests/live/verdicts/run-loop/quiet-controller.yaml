@@ -10,7 +10,7 @@ phases:
     for: 2s
     expect:
       - quorum: {leader: present}
-  - {name: stop, do: [stop: controller], for: 1s}
+  - {name: stop, settle: false, do: [stop: controller], for: 1s}
   - name: down
     for: 2s
     expect:
