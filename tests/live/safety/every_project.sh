@@ -63,17 +63,17 @@ await_first_phase() {
 	done
 }
 
-# Each service writes into each of its mounts, and logs the secret.
+# Each service writes into each of its mounts, and logs the secrets.
 write_into_mounts() {
 	local container
 	for container in $(docker ps -q --filter "label=com.docker.compose.project=$project"); do
 		# shellcheck disable=SC2016 # for that shell
 		docker inspect -f '{{range .Mounts}}{{println .Destination}}{{end}}' "$container" | docker exec -i -u 0 "$container" sh -c '
-			echo "Bearer MADEUP1bearer" >/proc/1/fd/1
+			echo "$0" >/proc/1/fd/1
 			while read -r place; do
 				[ ! -d "$place" ] || place=$place/written
 				echo >>"$place" && echo "$place"
-			done'
+			done' "${secrets[*]}"
 	done 2>/dev/null
 }
 
@@ -82,8 +82,9 @@ IFS=, read -ra projects <<<"${PROJECTS:-$all}"
 for each in "${projects[@]}"; do
 	mkdir "$work/$each-folder" && cd "$work/$each-folder" && prepare "$each" >/dev/null || exit 3
 	sed -i -E 's#(["[ ]\.[^":]*:/[^":]*):ro#\1#g' ./*.yaml
-	options+=(--setup 'ADMIN_TOKEN=MADEUP2setup true')
-	[ "$each" = cures ] || options+=(--header 'Authorization: Bearer MADEUP1bearer')
+	secrets=(MADEUP2setup) && options+=(--setup 'ADMIN_TOKEN=MADEUP2setup true')
+	# Without requests there is no header.
+	[ "$each" = cures ] || { secrets+=(MADEUP1bearer) && options+=(--header 'Authorization: Bearer MADEUP1bearer'); }
 
 	start "$each" --rehearse
 	await_first_phase && write_into_mounts >/dev/null

@@ -1,6 +1,6 @@
 # untouched_lib.sh - runs of `kchaos check` in the current folder that change no file of it and show no secret. Sourced after lib.sh.
 # The caller sets `options`. Each planted secret has MADEUP in it.
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2034,SC2154
 applications=$top/tests/data/applications
 export CI=true GITHUB_ACTIONS=true GITHUB_STEP_SUMMARY=$work/summary.out
 
