@@ -1,5 +1,7 @@
 #include "base/pattern.h"
 
+#include <fnmatch.h>
+
 #include "base/mem.h"
 
 /* Where `part` follows a star. The last one must end the text. */
@@ -40,4 +42,12 @@ static bool pattern_walk(const char *pattern, const char *text, struct text_list
 bool pattern_extract(const char *pattern, const char *text, struct text_list *stars)
 {
 	return pattern_walk(pattern, text, NULL) && pattern_walk(pattern, text, stars);
+}
+
+bool name_matches_any(const char *name, const char *const *patterns)
+{
+	for (; *patterns; patterns++)
+		if (fnmatch(*patterns, name, 0) == 0)
+			return true;
+	return false;
 }

@@ -7,4 +7,7 @@
 /* If it matches, adds the text of each star to `stars`. */
 bool pattern_extract(const char *pattern, const char *text, struct text_list *stars);
 
+/* The patterns are those of the shell, and end with NULL. */
+bool name_matches_any(const char *name, const char *const *patterns);
+
 #endif

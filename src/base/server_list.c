@@ -5,6 +5,7 @@
 #include "base/strbuf.h"
 #include "base/word_list.h"
 
+#include <arpa/inet.h>
 #include <ctype.h>
 
 #define SERVER_SEPARATORS ", \t\r\n"
@@ -158,4 +159,11 @@ char *server_list_text(const struct server_list *l)
 		strbuf_addf(&text, "%s%s:%d", i ? "," : "", l->items[i].host,
 			    l->items[i].port);
 	return strbuf_detach(&text);
+}
+
+bool host_is_ip_address(const char *host)
+{
+	struct in6_addr ignored;
+
+	return inet_pton(strchr(host, ':') ? AF_INET6 : AF_INET, host, &ignored) == 1;
 }

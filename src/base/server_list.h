@@ -36,4 +36,6 @@ void server_list_find(const char *text, struct server_list *out);
 char *server_list_text(const struct server_list *l);
 bool server_is_local(const struct bootstrap_server *s);
 
+bool host_is_ip_address(const char *host);
+
 #endif

@@ -4,6 +4,7 @@
 #include <ctype.h>
 #include <strings.h>
 
+#include "base/server_list.h"
 #include "base/str.h"
 #include "base/word_list.h"
 #include "compose/nodes/mentions.h"
@@ -80,13 +81,6 @@ static size_t host_span(const char *p)
 	while (is_part_of_host(p[n]))
 		n++;
 	return n;
-}
-
-static bool host_is_ip_address(const char *host)
-{
-	struct in6_addr ignored;
-
-	return inet_pton(strchr(host, ':') ? AF_INET6 : AF_INET, host, &ignored) == 1;
 }
 
 /* Tells "db.example.com" from "settings.db_host". */

@@ -1,7 +1,6 @@
 /* translate_settings.c - the variables and the mounted settings of a node, for the image of another maker. */
-#include <fnmatch.h>
-
 #include "base/mem.h"
+#include "base/pattern.h"
 #include "base/properties.h"
 #include "base/str.h"
 #include "compose/nodes/kafka_node.h"
@@ -85,14 +84,6 @@ static const struct {
 
 /* That of apache/kafka. Confluent's image has none, and Bitnami's takes another one on each node. */
 static const char default_cluster_id[] = "5L6g3nShT-eMCtK--X86sw";
-
-static bool variable_matches(const char *name, const char *const *patterns)
-{
-	for (; *patterns; patterns++)
-		if (fnmatch(*patterns, name, 0) == 0)
-			return true;
-	return false;
-}
 
 /* ---- the environment ---- */
 
@@ -185,7 +176,7 @@ static enum variable_rank variable_rank(const struct translation *t, const char 
 {
 	bool is_bitnami = t->from == &maker_bitnami;
 
-	if (is_bitnami && variable_matches(bitnami_present_name(name), bitnami_aliases))
+	if (is_bitnami && name_matches_any(bitnami_present_name(name), bitnami_aliases))
 		return RANK_ALIAS;
 	return str_starts(name, maker_bitnami.prefix) == is_bitnami ? RANK_USUAL
 								    : RANK_IGNORED;
@@ -217,19 +208,19 @@ static void rename_variable(struct translation *t, const struct env_var *v)
 	bool is_bitnami = t->from == &maker_bitnami;
 	bool is_special = !str_starts(v->key, maker_bitnami.prefix);
 
-	if (variable_matches(v->key, t->from->cluster_id))
+	if (name_matches_any(v->key, t->from->cluster_id))
 		return;
 	if (!str_starts(v->key, "KAFKA_") ||
-	    variable_matches(v->key, t->to->cluster_id) ||
-	    variable_matches(v->key, script_variables) ||
-	    (is_bitnami && variable_matches(v->key, logging_variables)))
+	    name_matches_any(v->key, t->to->cluster_id) ||
+	    name_matches_any(v->key, script_variables) ||
+	    (is_bitnami && name_matches_any(v->key, logging_variables)))
 		service_put_variable(t->service, v->key, v->value, v->at);
 	else if (is_special &&
-		 variable_matches(v->key, is_bitnami ? bitnami_idle_variables
+		 name_matches_any(v->key, is_bitnami ? bitnami_idle_variables
 						     : logging_variables))
 		text_list_add_once(&t->summary->unused, v->key);
 	else if (is_special && is_bitnami &&
-		 variable_matches(v->key, bitnami_only_variables))
+		 name_matches_any(v->key, bitnami_only_variables))
 		translation_refuse(
 			t,
 			"that image has nothing like %.80s; use plain settings instead",
@@ -434,7 +425,7 @@ static void check_confluent_settings(struct translation *t)
 {
 	for (size_t i = 0; i < t->service->n_env; i++) {
 		const struct env_var *v = &t->service->env[i];
-		char *key = variable_matches(v->key, logging_variables)
+		char *key = name_matches_any(v->key, logging_variables)
 				    ? NULL
 				    : setting_key(v->key);
 

@@ -3,6 +3,7 @@
 #include "base/base64.h"
 #include "base/child.h"
 #include "base/file.h"
+#include "base/http_target.h"
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/strbuf.h"
@@ -96,26 +97,17 @@ void oauth_token_release(struct oauth_token *token)
 
 /* ---- an endpoint ---- */
 
-static void oauth_add_encoded(struct strbuf *out, const char *text)
-{
-	for (; *text; text++)
-		if (isalnum((unsigned char)*text) || strchr("-._*", *text))
-			strbuf_addch(out, *text);
-		else
-			strbuf_addf(out, "%%%02X", (unsigned)(unsigned char)*text);
-}
-
 static void oauth_add_field(struct strbuf *form, const char *name, const char *value)
 {
 	if (!value)
 		return;
 	strbuf_addf(form, "%s%s=", form->len ? "&" : "", name);
-	oauth_add_encoded(form, value);
+	http_add_encoded(form, value);
 }
 
 static void oauth_add_authorization(struct strbuf *header, const struct oauth_config *c)
 {
-	void (*add)(struct strbuf *, const char *) = c->encodes_header ? oauth_add_encoded
+	void (*add)(struct strbuf *, const char *) = c->encodes_header ? http_add_encoded
 								       : strbuf_addstr;
 	struct strbuf login = STRBUF_INIT;
 

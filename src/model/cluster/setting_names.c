@@ -1,9 +1,9 @@
 #include "model/cluster/setting_names.h"
 
 #include "base/mem.h"
+#include "base/pattern.h"
 #include "base/str.h"
 
-#include <fnmatch.h>
 #include <strings.h>
 
 /* As a node logs them at its start, without those of node_setting_families. */
@@ -160,21 +160,13 @@ static const struct {
 	{"unclean.leader.election.enable", "unclean.leader.election.enable"},
 };
 
-static bool setting_matches(const char *name, const char *const *patterns)
-{
-	for (; *patterns; patterns++)
-		if (fnmatch(*patterns, name, 0) == 0)
-			return true;
-	return false;
-}
-
 bool setting_is_of_nodes(const char *name)
 {
 	for (size_t i = 0; i < ARRAY_LEN(node_setting_names); i++)
 		if (strcmp(node_setting_names[i], name) == 0)
 			return true;
-	return setting_matches(name, node_setting_families) ||
-	       setting_matches(name, plugin_settings);
+	return name_matches_any(name, node_setting_families) ||
+	       name_matches_any(name, plugin_settings);
 }
 
 bool setting_is_of_topics(const char *name)
@@ -187,8 +179,8 @@ bool setting_is_of_topics(const char *name)
 
 bool setting_is_unreported(const char *name)
 {
-	return setting_matches(name, hidden_settings) ||
-	       setting_matches(name, plugin_settings);
+	return name_matches_any(name, hidden_settings) ||
+	       name_matches_any(name, plugin_settings);
 }
 
 const char *setting_nearest_of_nodes(const char *name)

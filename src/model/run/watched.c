@@ -350,7 +350,7 @@ char *watched_shown_name(const char *name)
 
 /* ---- conditions ---- */
 
-static int64_t watched_written(const struct watched *w, const char *topic)
+int64_t watched_written(const struct watched *w, const char *topic)
 {
 	const struct watched_topic *t = watched_topic(w, topic);
 

@@ -148,4 +148,7 @@ bool plan_watches_topic(const struct plan *p, const char *name);
 bool plan_watches_group(const struct plan *p, const char *name);
 void plan_add_watched(struct plan *p, const char *name, bool is_group);
 
+/* The records of a topic; 0 if it is not known. */
+int64_t watched_written(const struct watched *w, const char *topic);
+
 #endif

@@ -1,20 +1,13 @@
 /* watched_idle.c - the topics and groups of the user that have not gone on after a fault. */
 #include "model/run/watched.h"
 
-static int64_t idle_records_of(const struct watched *w, const char *topic)
-{
-	const struct watched_topic *t = watched_topic(w, topic);
-
-	return t ? t->written : 0;
-}
-
 char *watched_idle_topic(const struct watched_course *c)
 {
 	for (size_t i = 0; c->fault && i < c->fault->n_topics; i++) {
 		const struct watched_topic *t = &c->fault->topics[i];
 
-		if (t->written > idle_records_of(c->start, t->name) &&
-		    idle_records_of(c->now, t->name) == idle_records_of(c->then, t->name))
+		if (t->written > watched_written(c->start, t->name) &&
+		    watched_written(c->now, t->name) == watched_written(c->then, t->name))
 			return watched_shown_name(t->name);
 	}
 	return NULL;

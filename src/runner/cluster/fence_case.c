@@ -3,6 +3,7 @@
 #include <fnmatch.h>
 
 #include "base/mem.h"
+#include "base/server_list.h"
 #include "base/str.h"
 #include "base/strbuf.h"
 #include "compose/nodes/mentions.h"
@@ -97,7 +98,7 @@ static void fence_look_add_line(struct fence_look *l, const char *line)
 	char address[FENCE_ADDRESS_SIZE], name[256];
 
 	if (sscanf(line, "name %45s %255s", address, name) == 2 &&
-	    fence_is_address(address))
+	    host_is_ip_address(address))
 		*GROW(l->names, l->n_names) = (struct text_pair){xstrdup(address),
 								 xstrdup(name)};
 	else if (sscanf(line, "peer %45s", address) == 1)

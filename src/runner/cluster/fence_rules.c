@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "base/rng.h"
+#include "base/server_list.h"
 #include "base/str.h"
 #include "base/strbuf.h"
 
@@ -11,13 +12,6 @@
 #define FENCE_MAC_MASK "ff:ff:ff:ff:00:00"
 
 enum { FENCE_STATE_NEW = 8 };
-
-bool fence_is_address(const char *text)
-{
-	struct in6_addr ignored;
-
-	return inet_pton(strchr(text, ':') ? AF_INET6 : AF_INET, text, &ignored) == 1;
-}
 
 char *fence_hardware_address(const char *project, size_t number)
 {
@@ -178,7 +172,7 @@ static bool fence_connection_read(const char *text, struct fence_connection *out
 	out->protocol = (int)protocol_number;
 	out->port = (int)port_number;
 	out->is_new = strtol(state, NULL, 16) == FENCE_STATE_NEW;
-	return fence_is_address(out->from) && fence_is_address(out->to);
+	return host_is_ip_address(out->from) && host_is_ip_address(out->to);
 }
 
 struct fence_line fence_line_read(const char *line)

@@ -59,7 +59,4 @@ struct fence_line {
 /* A line of the listing. FENCE_CLOSED comes before the connections. */
 struct fence_line fence_line_read(const char *line);
 
-/* An IPv4 or IPv6 address, which may stand in a command. */
-bool fence_is_address(const char *text);
-
 #endif

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "runner/record/json_layout.h"
+#include "runner/record/mapped.h"
 
 static const char *const capture_note_kinds[CAPTURE_NOTE_KINDS + 1] = {
 	[NOTED_CONNECTION] = "connection",
@@ -89,23 +90,13 @@ static int capture_note_read(struct captured_files *files, const char *line, siz
 	return rc;
 }
 
-static int captured_file_map(struct mapped *m, const char *dir, const char *name,
-			     struct err *e)
-{
-	char *path = path_join(dir, name);
-	int rc = mapped_open(m, path, e);
-
-	free(path);
-	return rc;
-}
-
 static int capture_notes_read(struct captured_files *files, const char *dir,
 			      struct err *e)
 {
 	struct mapped text = {0};
 	const char *line;
 	size_t at = 0, len;
-	int rc = captured_file_map(&text, dir, CAPTURE_NOTES_FILE, e);
+	int rc = mapped_open_in(&text, dir, CAPTURE_NOTES_FILE, e);
 
 	for (size_t number = 1; rc == 0 && mapped_json_line(&text, &at, &line, &len);
 	     number++)
@@ -119,7 +110,7 @@ static int capture_notes_read(struct captured_files *files, const char *dir,
 static int captured_rows_map(struct mapped *m, const char *dir, const char *name,
 			     size_t row_bytes, struct err *e)
 {
-	if (captured_file_map(m, dir, name, e) < 0)
+	if (mapped_open_in(m, dir, name, e) < 0)
 		return -1;
 	if (mapped_check_zeros(m->bytes, m->len / row_bytes, row_bytes, 0, e) < 0)
 		return err_wrap(e, "%s/%s", dir, name);

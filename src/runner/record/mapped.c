@@ -1,5 +1,6 @@
 #include "runner/record/mapped.h"
 
+#include "base/file.h"
 #include "base/spill.h"
 
 #include <errno.h>
@@ -123,4 +124,13 @@ int mapped_check_zeros(const uint8_t *rows, size_t len, size_t row_bytes, size_t
 				       "row %zu is damaged: it has only zeros", i);
 	}
 	return 0;
+}
+
+int mapped_open_in(struct mapped *m, const char *dir, const char *name, struct err *e)
+{
+	char *path = path_join(dir, name);
+	int rc = mapped_open(m, path, e);
+
+	free(path);
+	return rc;
 }

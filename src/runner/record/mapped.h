@@ -34,4 +34,6 @@ void mapped_line_trim(const char **line, size_t *n);
 int mapped_check_zeros(const uint8_t *rows, size_t len, size_t row_bytes, size_t allowed,
 		       struct err *e);
 
+int mapped_open_in(struct mapped *m, const char *dir, const char *name, struct err *e);
+
 #endif

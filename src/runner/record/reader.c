@@ -29,11 +29,7 @@ static const char *const event_streams[] = {
 
 bool run_dir_exists(const char *dir)
 {
-	char *path = path_join(dir, "run.json");
-	bool exists = file_exists(path);
-
-	free(path);
-	return exists;
+	return folder_has(dir, "run.json");
 }
 
 bool run_dir_needs(const char *path)
@@ -395,16 +391,6 @@ static int run_add_snapshot_line(struct run *run, const char *line, size_t n,
 
 typedef int line_read_fn(struct run *run, const char *line, size_t n, struct err *e);
 
-static int run_map_stream(const struct run *run, const char *name, struct mapped *out,
-			  struct err *e)
-{
-	char *path = path_join(run->dir, name);
-	int rc = mapped_open(out, path, e);
-
-	free(path);
-	return rc;
-}
-
 /* Returns 1 if the last line is incomplete. */
 static int run_read_lines(struct run *run, const char *name, const struct mapped *m,
 			  line_read_fn *add, struct err *e)
@@ -463,8 +449,8 @@ static int run_read_events(struct run *run, struct err *e)
 	struct event_samples *s = &run->samples;
 
 	for (size_t i = 0; i < ARRAY_LEN(event_streams); i++)
-		if (run_map_stream(run, event_streams[i], GROW(s->files, s->n_files), e) <
-		    0)
+		if (mapped_open_in(GROW(s->files, run->dir, event_streams[i], s->n_files),
+				   e) < 0)
 			return -1;
 	event_samples_reserve(s);
 	for (size_t i = 0; i < ARRAY_LEN(event_streams); i++) {
@@ -486,7 +472,7 @@ static int run_read_snapshots(struct run *run, struct err *e)
 {
 	static const char name[] = "snapshots.jsonl";
 	struct mapped m;
-	int rc = run_map_stream(run, name, &m, e);
+	int rc = mapped_open_in(&m, run->dir, name, e);
 
 	if (rc == 0)
 		rc = run_read_lines(run, name, &m, run_add_snapshot_line, e);

@@ -8,6 +8,7 @@
 #include "model/kafka/log_cause.h"
 #include "model/plan/program.h"
 #include "runner/fault/action.h"
+#include "runner/load/drivers/request_service.h"
 
 enum { SERVICE_LOG_LINES = 100, SERVICE_LINE_MAX = 250 };
 
@@ -15,17 +16,6 @@ void service_watch_release(struct service_watch *w)
 {
 	ids_release(&w->warned);
 	ids_release(&w->spared);
-}
-
-static const struct node *url_service(const struct topology *t, const char *url,
-				      int *out_port)
-{
-	struct http_target to = {{0}, 0};
-
-	if (http_target_parse(url, &to))
-		return NULL;
-	*out_port = to.port;
-	return topology_any_by_name(t, to.host);
 }
 
 /* The service of stage `i`, or with n_arrives the one that the workload sends requests to; or NULL. */

@@ -17,22 +17,10 @@ struct request_http {
 	struct http_statuses served;
 };
 
-/* The plan was checked when the scenario was read. If it was not, a wrong URL counts as no response. */
-static const struct node *http_service(const struct topology *t,
-				       const struct workload_plan *w, int *port)
-{
-	struct http_target to = {{0}, 0};
-
-	if (http_target_parse(w->target, &to))
-		return NULL;
-	*port = to.port;
-	return topology_any_by_name(t, to.host);
-}
-
 void request_http_open(struct request_client *a)
 {
 	int port = 0;
-	const struct node *n = http_service(a->control->topology, a->plan, &port);
+	const struct node *n = url_service(a->control->topology, a->plan->target, &port);
 
 	a->http = xcalloc(1, sizeof(*a->http));
 	a->http->web = web_client_new();

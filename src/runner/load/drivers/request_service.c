@@ -255,3 +255,13 @@ bool request_origin_listens(const char *origin)
 	free(url);
 	return listens;
 }
+
+const struct node *url_service(const struct topology *t, const char *url, int *out_port)
+{
+	struct http_target to = {{0}, 0};
+
+	if (http_target_parse(url, &to))
+		return NULL;
+	*out_port = to.port;
+	return topology_any_by_name(t, to.host);
+}

@@ -52,4 +52,7 @@ char *request_service_address(const struct container_state *s,
 			      const struct container_state *self, const char *host,
 			      int port);
 
+/* The service that a URL names, and its port. NULL: none, or the URL is wrong. */
+const struct node *url_service(const struct topology *t, const char *url, int *out_port);
+
 #endif
