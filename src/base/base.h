@@ -48,6 +48,15 @@ char *strcasestr(const char *text, const char *part);
 void *memmem(const void *in, size_t len, const void *part, size_t part_len);
 #endif
 
+/* Calls release(&variable) when a local variable leaves its scope: `SCOPED(strbuf_release) struct strbuf text = {};` */
+#define SCOPED(release) [[gnu::cleanup(release)]]
+
+/* For `SCOPED(text_free) char *text`. */
+static inline void text_free(char *const *text)
+{
+	free(*text);
+}
+
 /* A variable of the environment, which kchaos never changes, so that all threads can read it. NULL: not set. */
 static inline const char *environment_get(const char *name)
 {

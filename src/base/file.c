@@ -81,7 +81,7 @@ out:
 
 int file_make_dirs(const char *path, struct err *e)
 {
-	char *p = xstrdup(path);
+	SCOPED(text_free) char *p = xstrdup(path);
 	int rc = 0;
 
 	for (char *s = p + (p[0] != '\0'); rc == 0; s++) {
@@ -101,7 +101,6 @@ int file_make_dirs(const char *path, struct err *e)
 		rc = err_set(e, CODE_FILE_WRITE,
 			     "cannot create directory '%s': a file of that name exists",
 			     p);
-	free(p);
 	return rc;
 }
 
@@ -205,7 +204,7 @@ char *path_from_folder(const char *dir, const char *path)
 	char *from = folder_real_path(dir),
 	     *above = folder_real_path(is_dots ? trimmed : parent);
 	char *to = is_dots ? xstrdup(above) : xasprintf("%s%s/", above, name), *way;
-	struct strbuf steps = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf steps = STRBUF_INIT;
 	size_t shared = 0;
 
 	for (size_t i = 0; from[i] && from[i] == to[i]; i++)
@@ -214,7 +213,6 @@ char *path_from_folder(const char *dir, const char *path)
 		strbuf_addstr(&steps, *p == '/' ? "../" : "");
 	strbuf_addstr(&steps, to + shared);
 	way = path_trimmed(steps.len ? strbuf_text(&steps) : ".");
-	strbuf_release(&steps);
 	free(trimmed);
 	free(parent);
 	free(from);
@@ -225,9 +223,7 @@ char *path_from_folder(const char *dir, const char *path)
 
 bool folder_has(const char *dir, const char *name)
 {
-	char *path = path_join(dir, name);
-	bool has = file_exists(path);
+	SCOPED(text_free) char *path = path_join(dir, name);
 
-	free(path);
-	return has;
+	return file_exists(path);
 }

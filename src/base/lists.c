@@ -91,12 +91,12 @@ const char *pair_list_get(const struct pair_list *l, const char *key)
 bool pair_list_carries(const struct pair_list *l, const char *label)
 {
 	const char *equals = label ? strchr(label, '=') : NULL;
+	SCOPED(text_free)
 	char *key = label ? xstrndup(label,
 				     equals ? (size_t)(equals - label) : strlen(label))
 			  : NULL;
 	const char *value = key ? pair_list_get(l, key) : "";
 
-	free(key);
 	return value && (!equals || strcmp(value, equals + 1) == 0);
 }
 

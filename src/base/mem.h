@@ -31,13 +31,4 @@ void mem_wipe(void *p, size_t n);
 	((array) = mem_grow((array), (len), sizeof(*(array))), (len)++, &(array)[(len)-1])
 void *mem_grow(void *array, size_t len, size_t size);
 
-/* Calls release(&variable) when a local variable leaves its scope: `SCOPED(strbuf_release) struct strbuf text = {};` */
-#define SCOPED(release) [[gnu::cleanup(release)]]
-
-/* For `SCOPED(text_free) char *text`. */
-static inline void text_free(char *const *text)
-{
-	free(*text);
-}
-
 #endif

@@ -30,10 +30,10 @@ static bool pattern_walk(const char *pattern, const char *text, struct text_list
 		if (!text)
 			return false;
 		if (stars) {
+			SCOPED(text_free)
 			char *star = xstrndup(from, (size_t)(text - from));
 
 			text_list_add(stars, star);
-			free(star);
 		}
 	}
 	return !text[len];

@@ -85,14 +85,13 @@ char *server_list_normalise(const char *text)
 {
 	struct strbuf out = STRBUF_INIT;
 	struct err ignored = {0};
-	struct server_list l;
+	SCOPED(server_list_release) struct server_list l = {};
 
 	if (server_list_parse(text, &l, &ignored) < 0)
 		strbuf_addstr(&out, text);
 	for (size_t i = 0; i < l.len; i++)
 		strbuf_addf(&out, strchr(l.items[i].host, ':') ? "%s[%s]:%d" : "%s%s:%d",
 			    i ? "," : "", l.items[i].host, l.items[i].port);
-	server_list_release(&l);
 	return strbuf_detach(&out);
 }
 

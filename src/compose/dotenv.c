@@ -405,7 +405,7 @@ int dotenv_read_text(const struct dotenv_file *file, const char *text,
 
 void dotenv_read(const struct dotenv_file *file, struct pair_list *out)
 {
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	struct err e = {0};
 	int rc;
 
@@ -419,5 +419,4 @@ void dotenv_read(const struct dotenv_file *file, struct pair_list *out)
 			     file->path);
 	if (rc < 0 || dotenv_read_text(file, strbuf_text(&text), out, &e) < 0)
 		diags_report(file->diags, e.code, file->at, "%s", e.msg);
-	strbuf_release(&text);
 }

@@ -199,16 +199,15 @@ static char *compose_find_in_dir(const char *dir, const char *const *names, size
 /* "docker compose up" merges the override beside the file that it finds by itself. */
 static char *find_override(const struct file_scope *s)
 {
+	SCOPED(text_free)
 	char *found = compose_find_in_dir(s->shown_dir, default_names,
 					  ARRAY_LEN(default_names));
-	char *real = found ? realpath(found, NULL) : NULL;
+	SCOPED(text_free) char *real = found ? realpath(found, NULL) : NULL;
 	char *override = NULL;
 
 	if (real && strcmp(real, s->file) == 0)
 		override = compose_find_in_dir(s->shown_dir, override_names,
 					       ARRAY_LEN(override_names));
-	free(found);
-	free(real);
 	return override;
 }
 

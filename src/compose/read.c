@@ -16,13 +16,12 @@ static const char *look_up_outside(UNUSED void *arg, const char *name)
 
 static void load_dotenv(struct compose *c, struct diags *d)
 {
-	char *path = path_join(c->dir, ".env");
+	SCOPED(text_free) char *path = path_join(c->dir, ".env");
 	struct dotenv_file file = {
 		.path = path, .may_lack = true, .outside = look_up_outside, .diags = d};
 
 	dotenv_read(&file, &c->dotenv);
 	name_index_add_pairs(&c->dotenv_names, &c->dotenv);
-	free(path);
 }
 
 /* ---- replicas ---- */
@@ -122,7 +121,7 @@ static bool faulty_service_is_off(struct compose_reader *r, const struct yentry 
 {
 	const struct ynode *profiles = ynode_get(e->value, "profiles");
 	struct service s = {.name = xstrdup(e->key->text)};
-	struct diags again = DIAGS_INIT;
+	SCOPED(diags_release) struct diags again = DIAGS_INIT;
 	struct compose_reader quiet = *r;
 	bool is_off;
 
@@ -132,7 +131,6 @@ static bool faulty_service_is_off(struct compose_reader *r, const struct yentry 
 	is_off = s.is_off && diags_count_errors(&again) == 0;
 	if (is_off)
 		read_profiles(r, &s, profiles);
-	diags_release(&again);
 	free(s.name);
 	return is_off;
 }
@@ -211,25 +209,23 @@ struct compose *compose_new(const char *path, const struct compose_opts *opts)
 static struct compose *compose_of_folder(const char *folder)
 {
 	struct compose *c = xcalloc(1, sizeof(*c));
-	char *dotenv = path_join(folder, ".env");
+	SCOPED(text_free) char *dotenv = path_join(folder, ".env");
 	struct stat st;
 
 	c->dir = xstrdup(folder);
 	if (stat(dotenv, &st) == 0 && S_ISREG(st.st_mode)) /* a pipe would block */
 		load_dotenv(c, NULL);
-	free(dotenv);
 	return c;
 }
 
 char *compose_file_of_variable(const char *folder)
 {
 	struct compose *c = compose_of_folder(folder);
-	struct text_list files = {0};
+	SCOPED(text_list_release) struct text_list files = {0};
 	char *first;
 
 	compose_files_of_variable(c, folder, &files);
 	first = files.len ? xstrdup(files.items[0]) : NULL;
-	text_list_release(&files);
 	compose_free(c);
 	return first;
 }
@@ -283,14 +279,13 @@ static const struct ynode *read_merged_tree(struct compose_reader *r, const char
 {
 	struct compose *c = r->compose;
 	bool are_named = opts->more_files && opts->more_files->len;
-	char *outer = are_named ? NULL : find_outer_folder(c);
+	SCOPED(text_free) char *outer = are_named ? NULL : find_outer_folder(c);
 	const struct ynode *root;
 
 	if (outer)
 		take_variables_of_folder(c, outer);
 	load_dotenv(c, r->diags);
 	root = compose_files_read(c, text, len, outer, opts, r->diags);
-	free(outer);
 	return root;
 }
 

@@ -162,8 +162,8 @@ static char *script_redacted(const char *text, struct secret_scan *scan)
 /* A list is read as one line, because an option and its value are two items. */
 static void scan_script(struct secret_scan *s, const struct ynode *n)
 {
-	struct strbuf line = STRBUF_INIT;
-	char *text;
+	SCOPED(strbuf_release) struct strbuf line = STRBUF_INIT;
+	SCOPED(text_free) char *text = nullptr;
 
 	strbuf_limit(&line, YAML_MAX_SCALAR);
 	strbuf_addstr(&line, n->text);
@@ -174,8 +174,6 @@ static void scan_script(struct secret_scan *s, const struct ynode *n)
 		secret_add_parts(text);
 		free(script_redacted(strbuf_text(&line), s));
 	}
-	free(text);
-	strbuf_release(&line);
 }
 
 static void scan_entry(struct secret_scan *s, enum part in, const struct yentry *e)
@@ -287,11 +285,10 @@ static void copy_line(struct strbuf *out, enum part in, const struct yentry *e)
 		copy_text(out, e->key, e->key->text);
 	strbuf_addf(out, "%c%s", e->key ? ':' : '-', tags[e->value->tag]);
 	if (e->value->kind == YNODE_SCALAR) {
-		char *text = scalar_redacted(in, e);
+		SCOPED(text_free) char *text = scalar_redacted(in, e);
 
 		strbuf_addch(out, ' ');
 		copy_text(out, e->value, text);
-		free(text);
 	} else if (!has_copied_entries(part_of_entry(in, e), e->value)) {
 		strbuf_addstr(out, ynode_is_map(e->value) ? " {}" : " []");
 	}
@@ -313,9 +310,9 @@ static void copy_entries(struct strbuf *out, enum part in, const struct ynode *n
 
 char *compose_public_text(const char *path, struct err *e)
 {
-	struct diags d = DIAGS_INIT;
-	struct yaml_doc doc = {0};
-	struct strbuf out = STRBUF_INIT;
+	SCOPED(diags_release) struct diags d = DIAGS_INIT;
+	SCOPED(yaml_release) struct yaml_doc doc = {0};
+	SCOPED(strbuf_release) struct strbuf out = STRBUF_INIT;
 	int rc = yaml_load_layers(&doc, path, NULL, 0, &d);
 	char *text = NULL;
 
@@ -334,8 +331,5 @@ char *compose_public_text(const char *path, struct err *e)
 			path, YAML_MAX_INTERPOLATED / 1024 / 1024);
 	else
 		text = strbuf_detach(&out);
-	strbuf_release(&out);
-	yaml_release(&doc);
-	diags_release(&d);
 	return text;
 }

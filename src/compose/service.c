@@ -89,13 +89,10 @@ void service_names(const struct service *s, struct text_list *out)
 
 bool service_has_name(const struct service *s, const char *host)
 {
-	struct text_list names = {0};
-	bool found;
+	SCOPED(text_list_release) struct text_list names = {0};
 
 	service_names(s, &names);
-	found = text_list_has(&names, host);
-	text_list_release(&names);
-	return found;
+	return text_list_has(&names, host);
 }
 
 bool service_depends_on(const struct service *s, const char *name)
@@ -199,7 +196,7 @@ bool volume_is_tmpfs(const char *driver, const struct pair_list *options)
 static int64_t read_size(const char *text, size_t len)
 {
 	static const char units[] = "kmg";
-	char *number = xstrndup(text, len);
+	SCOPED(text_free) char *number = xstrndup(text, len);
 	const char *unit;
 	int64_t n = 0;
 
@@ -209,7 +206,6 @@ static int64_t read_size(const char *text, size_t len)
 		number[len - 1] = '\0';
 	if (!str_to_int(number, &n) || n < 0 || n > INT64_MAX >> 30)
 		n = 0;
-	free(number);
 	return unit ? n << (10 * (unit - units + 1)) : n;
 }
 

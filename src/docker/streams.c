@@ -125,6 +125,7 @@ static struct engine_stream *engine_stream_start(struct streams *s, struct call 
 	struct engine_stream **slot = GROW(s->items, s->len);
 	struct engine_stream *st = xcalloc(1, sizeof(*st));
 	const struct engine_where *w = engine_where(s->en);
+	SCOPED(text_free)
 	char *url = xasprintf("%s/v%s%s%s", w->base, engine_api_version(s->en),
 			      strbuf_text(&c->path), strbuf_text(&c->query));
 
@@ -146,7 +147,6 @@ static struct engine_stream *engine_stream_start(struct streams *s, struct call 
 	(void)curl_easy_setopt(st->curl, CURLOPT_HEADERDATA, st);
 	(void)curl_easy_setopt(st->curl, CURLOPT_PRIVATE, st);
 	(void)curl_multi_add_handle(s->multi, st->curl);
-	free(url);
 	call_release(c);
 	return st;
 }
@@ -311,7 +311,7 @@ static void engine_stream_notify_failure(struct engine_stream *st)
 	const struct engine_where *w = engine_where(st->owner->en);
 	const char *what = st->on_events ? "the stream of events" : "a stream of logs";
 	struct err e = {0};
-	char *text = NULL;
+	SCOPED(text_free) char *text = NULL;
 
 	if (st->broken)
 		(void)err_set(&e, CODE_ENGINE_GARBLED,
@@ -331,7 +331,6 @@ static void engine_stream_notify_failure(struct engine_stream *st)
 			      st->status, text);
 	}
 	engine_stream_notify(st, STREAM_FAILED, e.msg);
-	free(text);
 }
 
 static void engine_stream_finish(struct engine_stream *st)

@@ -110,14 +110,13 @@ void stage_search_text(struct stage_reader *r, const void *bytes, size_t n)
 /* A key, value, header or column. */
 static void stage_search_part(struct stage_reader *r, const void *bytes, size_t n)
 {
-	struct strbuf uuids = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf uuids = STRBUF_INIT;
 
 	stage_search_text(r, bytes, n);
 	if (n != BINARY_UUID_BYTES)
 		return;
 	uuid_add_readings(&uuids, bytes);
 	stage_search_text(r, uuids.buf, uuids.len);
-	strbuf_release(&uuids);
 }
 
 static bool record_is_dead_letter(const struct kmessage *m, const char *topic)
@@ -229,7 +228,7 @@ const struct watched_group *stage_awaits_group(const struct stage_reader *r,
 
 static void stage_search_row(struct stage_reader *r, const char *row, size_t n)
 {
-	struct strbuf column = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf column = STRBUF_INIT;
 
 	r->read++;
 	r->row_is_failed = row_marks_failure(row);
@@ -237,7 +236,6 @@ static void stage_search_row(struct stage_reader *r, const char *row, size_t n)
 	stage_search_text(r, row, n);
 	while ((row = row_next_binary(row, &column)))
 		stage_search_part(r, strbuf_text(&column), column.len);
-	strbuf_release(&column);
 }
 
 static void stage_end_row(struct stage_reader *r)
@@ -306,7 +304,8 @@ static int stage_call_table(const struct stage_reader *r, const char *function,
 					     ? (struct table_filter){.form = "",
 								     .keys = xstrdup("")}
 					     : table_filter_make(&r->series, r->assigned);
-	char *script = store_reading_script();
+	SCOPED(text_free) char *script = store_reading_script();
+	SCOPED(text_free)
 	char *horizon = xasprintf("%.0f", ns_to_s(stage_ttl_horizon_ns(r->context)));
 	const char *const argv[] = {"sh",
 				    "-c",
@@ -326,8 +325,6 @@ static int stage_call_table(const struct stage_reader *r, const char *function,
 	command.gets_container_command = true;
 	rc = stage_run_in_service(r, &command, out_code, errors, e);
 	free(filter.keys);
-	free(script);
-	free(horizon);
 	return rc;
 }
 
@@ -352,7 +349,7 @@ static int64_t stage_ask_table(const struct stage_reader *r, const char *functio
 {
 	struct table_answer a = {r->context->clock, clock_now(r->context->clock),
 				 STRBUF_INIT};
-	struct strbuf errors = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf errors = STRBUF_INIT;
 	int code = 0,
 	    rc = stage_call_table(r, function,
 				  (struct streamed_command){NULL, HOLD_LIMIT_NS,
@@ -364,7 +361,6 @@ static int64_t stage_ask_table(const struct stage_reader *r, const char *functio
 		if (*line)
 			text_list_add(out, line);
 	free(text);
-	strbuf_release(&errors);
 	return rc == 0 && code == 0 ? a.ended_ns : NEVER;
 }
 

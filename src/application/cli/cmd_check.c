@@ -39,13 +39,12 @@ static bool check_is_silent(const struct cli *cli)
 /* A copy, so that the scenario also runs where kchaos is installed in another place. */
 static char *check_write_cluster(const struct cli *cli, struct err *e)
 {
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	char *shipped = compose_find(shipped_cluster, e), *path = NULL;
 
 	if (shipped && file_read(shipped, CHECK_FILE_MAX, &text, e) == 0)
 		path = written_scenario_save(cli, "kchaos-check-cluster",
 					     strbuf_text(&text), e);
-	strbuf_release(&text);
 	free(shipped);
 	return path;
 }
@@ -273,7 +272,7 @@ static int check_read_options(struct check *c, struct err *e)
 
 static char *check_write_scenario(struct check *c, const char *compose, struct err *e)
 {
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	char *path = NULL;
 
 	text_list_add(&c->request.compose, compose);
@@ -285,7 +284,6 @@ static char *check_write_scenario(struct check *c, const char *compose, struct e
 		path = written_scenario_save(c->cli, "kchaos-check", strbuf_text(&text),
 					     e);
 	}
-	strbuf_release(&text);
 	return path;
 }
 

@@ -84,22 +84,23 @@ static const struct strbuf *worker_get(struct connect_watch *w,
 static char *worker_get_config(struct connect_watch *w, struct connect_worker *worker,
 			       const char *collection, const char *name)
 {
-	struct strbuf path = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf path = STRBUF_INIT;
 	const struct strbuf *content;
 
 	strbuf_addf(&path, "/%s/", collection);
 	http_add_encoded(&path, name);
 	strbuf_addstr(&path, "/config");
 	content = worker_get(w, worker, strbuf_text(&path));
-	strbuf_release(&path);
 	return xstrdup(content ? strbuf_text(content) : "");
 }
 
 static void worker_explain_failure(struct connect_watch *w, struct connect_worker *worker,
 				   struct connector_status *s)
 {
+	SCOPED(text_free)
 	char *config = worker_get_config(w, worker, "connectors", s->name);
 	char *plugin = rest_read_class(config), *trace = secret_mask_output(s->trace);
+	SCOPED(text_free)
 	char *definition = plugin ? worker_get_config(w, worker, "connector-plugins",
 						      plugin)
 				  : xstrdup("");
@@ -107,9 +108,7 @@ static void worker_explain_failure(struct connect_watch *w, struct connect_worke
 	rest_read_retries(config, definition, s);
 	free(s->trace);
 	s->trace = trace;
-	free(definition);
 	free(plugin);
-	free(config);
 }
 
 /* ---- changes ---- */
@@ -166,7 +165,7 @@ static void connect_ask_worker(struct connect_watch *w, struct connect_worker *w
 
 static void connect_look(struct connect_watch *w)
 {
-	struct connector_statuses now = {0};
+	SCOPED(connector_statuses_release) struct connector_statuses now = {0};
 	int64_t at_ns = clock_now(w->clock);
 
 	for (size_t i = 0; i < w->n_workers; i++)
@@ -182,7 +181,6 @@ static void connect_look(struct connect_watch *w)
 		connect_record(w, &gone, at_ns);
 		connector_status_release(&gone);
 	}
-	connector_statuses_release(&now);
 }
 
 static void *connect_run(void *arg)
@@ -259,13 +257,13 @@ bool connect_watch_has_reached(struct connect_watch *w, const struct node *worke
 
 static void connect_describe(const struct connector_status *s, struct strbuf *out)
 {
+	SCOPED(text_free)
 	char *cause = s->trace ? log_last_error(s->trace, CAUSE_CHARS) : NULL;
 
 	strbuf_addstr(out, "connector ");
 	utf8_add_escaped(out, s->name, CONNECT_NAME_MAX);
 	if (cause)
 		strbuf_addf(out, " (%s)", cause);
-	free(cause);
 }
 
 bool connect_watch_find(struct connect_watch *w, enum connector_state state,

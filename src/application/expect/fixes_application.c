@@ -200,13 +200,10 @@ static struct message say_connector_retries(const struct fix_case *c)
 
 static struct message say_restart_tasks(const struct fix_case *c)
 {
-	struct strbuf name = STRBUF_INIT;
-	struct message m;
+	SCOPED(strbuf_release) struct strbuf name = STRBUF_INIT;
 
 	http_add_encoded(&name, c->name);
-	m = MESSAGE(APP_CHANGE_TASK, strbuf_text(&name));
-	strbuf_release(&name);
-	return m;
+	return MESSAGE(APP_CHANGE_TASK, strbuf_text(&name));
 }
 
 /* ---- words ---- */

@@ -71,10 +71,11 @@ static int application_list_services(const struct action_ctx *ctx,
 				     const struct text_list *except,
 				     struct text_list *out, struct err *e)
 {
+	SCOPED(text_list_release)
 	struct text_list also = application_names(ctx->plan, a, "also");
 	SCOPED(live_traffic_release)
 	struct live_traffic traffic = action_copy_traffic(ctx);
-	struct ids all = {0};
+	SCOPED(ids_release) struct ids all = {0};
 	int rc = 0;
 
 	traffic_list_services(&traffic, ctx->topology, &all);
@@ -91,8 +92,6 @@ static int application_list_services(const struct action_ctx *ctx,
 		if (runs)
 			text_list_add(out, n->name);
 	}
-	ids_release(&all);
-	text_list_release(&also);
 	return rc;
 }
 
@@ -203,10 +202,11 @@ struct text_list application_groups(const struct plan *plan,
 void application_evict(const struct action_ctx *ctx, const struct application_parts *p,
 		       struct strbuf *text)
 {
-	struct live_traffic t = action_copy_traffic(ctx);
+	SCOPED(live_traffic_release) struct live_traffic t = action_copy_traffic(ctx);
+	SCOPED(text_list_release)
 	struct text_list names = application_groups(ctx->plan, p, &t);
 	struct group_eviction *groups = xcalloc(names.len + 1, sizeof(*groups));
-	struct ids brokers = application_running_brokers(ctx);
+	SCOPED(ids_release) struct ids brokers = application_running_brokers(ctx);
 
 	for (size_t i = 0; i < names.len; i++) {
 		groups[i].group = names.items[i];
@@ -214,18 +214,14 @@ void application_evict(const struct action_ctx *ctx, const struct application_pa
 	}
 	admin_evict_members(ctx->cluster, &brokers, groups, names.len, EVICT_NS);
 	for (size_t i = 0; i < names.len; i++) {
-		char *name = watched_shown_name(names.items[i]);
+		SCOPED(text_free) char *name = watched_shown_name(names.items[i]);
 
 		strbuf_addf(text, "; group %s: %zu member%s removed%s", name,
 			    groups[i].removed, groups[i].removed == 1 ? "" : "s",
 			    groups[i].is_done ? "" : ", timed out");
-		free(name);
 		text_list_release(&groups[i].client_ids);
 	}
 	free(groups);
-	ids_release(&brokers);
-	text_list_release(&names);
-	live_traffic_release(&t);
 }
 
 /* ---- the steps; one that fails does not keep the others from running ---- */
@@ -233,12 +229,11 @@ void application_evict(const struct action_ctx *ctx, const struct application_pa
 int application_step(struct chain *s, const char *kind, const char *key,
 		     const char *value, struct err *e)
 {
-	struct action_plan step = {.kind = xstrdup(kind)};
+	SCOPED(schedule_step_release) struct action_plan step = {.kind = xstrdup(kind)};
 	int rc;
 
 	params_set(&step.params, key, value, 0);
 	rc = s->schedule.ops->run(s, &step, e);
-	schedule_step_release(&step);
 	return rc < 0 ? -1 : 0;
 }
 
@@ -251,13 +246,12 @@ void application_append_names(const struct text_list *names, struct strbuf *out)
 static int application_change_services(struct chain *s, const char *kind,
 				       const struct application_parts *p, struct err *e)
 {
-	struct strbuf names = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf names = STRBUF_INIT;
 	int rc = 0;
 
 	application_append_names(&p->services, &names);
 	if (names.len)
 		rc = application_step(s, kind, "target", strbuf_text(&names), e);
-	strbuf_release(&names);
 	return rc;
 }
 
@@ -301,17 +295,16 @@ int application_start_again(struct chain *s, const struct action_plan *a,
 int application_has_parts(struct action_ctx *ctx, const struct action_plan *a,
 			  struct err *e)
 {
-	struct application_parts p = {0};
-	int rc = application_find_parts(ctx, a, &p, e);
+	SCOPED(application_parts_release) struct application_parts p = {0};
 
-	application_parts_release(&p);
-	return rc;
+	return application_find_parts(ctx, a, &p, e);
 }
 
 static int application_check_names(const struct action_ctx *ctx,
 				   const struct action_plan *a, const char *key,
 				   struct err *e)
 {
+	SCOPED(text_list_release)
 	struct text_list names = application_names(ctx->plan, a, key);
 	int rc = 0;
 
@@ -321,7 +314,6 @@ static int application_check_names(const struct action_ctx *ctx,
 			rc = err_set(e, CODE_NAME_UNKNOWN,
 				     "'%s': no service or program is called '%s'", key,
 				     names.items[i]);
-	text_list_release(&names);
 	return rc;
 }
 

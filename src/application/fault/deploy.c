@@ -53,7 +53,7 @@ struct deployment {
 static struct group_census deploy_count_members(const struct deployed_reader *x)
 {
 	struct group_census c = {0};
-	struct view v = {0};
+	SCOPED(view_release) struct view v = {0};
 
 	x->ctx->copy_view(x->ctx->arg, &v);
 	for (size_t i = 0; i < x->groups.len; i++) {
@@ -63,7 +63,6 @@ static struct group_census deploy_count_members(const struct deployed_reader *x)
 		c.members += g ? g->members : 0;
 		c.is_rebalancing |= g && g->is_rebalancing;
 	}
-	view_release(&v);
 	return c;
 }
 
@@ -156,14 +155,12 @@ static int deploy_double(struct deployment *d, size_t i, const struct live_traff
 static bool deploy_has_new_group(const struct deployed_reader *x)
 {
 	char *name = x->service->name;
-	struct live_traffic t = action_copy_traffic(x->ctx);
+	SCOPED(live_traffic_release) struct live_traffic t = action_copy_traffic(x->ctx);
+	SCOPED(text_list_release)
 	struct text_list groups = application_groups(
 		x->ctx->plan, &(struct application_parts){.services = {&name, 1}}, &t);
-	bool has = groups.len > x->groups.len;
 
-	text_list_release(&groups);
-	live_traffic_release(&t);
-	return has;
+	return groups.len > x->groups.len;
 }
 
 static int deploy_await_join(struct deployed_reader *x, int64_t until_ns, struct err *e)
@@ -216,6 +213,7 @@ static void deploy_put_readers_first(struct deployment *d, const struct live_tra
 
 	for (size_t i = 0, n = 0; i < d->parts.programs.len; i++) {
 		char *name = names[i];
+		SCOPED(text_list_release)
 		struct text_list groups = application_groups(
 			d->ctx->plan, &(struct application_parts){.programs = {&name, 1}},
 			t);
@@ -226,7 +224,6 @@ static void deploy_put_readers_first(struct deployment *d, const struct live_tra
 			if (wants_second)
 				deploy_note_single(d->ctx, name, "it is no container");
 		}
-		text_list_release(&groups);
 	}
 }
 
@@ -278,9 +275,9 @@ static int deploy_application(struct action_ctx *ctx, const struct action_plan *
 			      struct action_result *r, struct strbuf *text, struct err *e)
 {
 	struct deployment d = {.ctx = ctx, .result = r, .text = text};
-	struct live_traffic t = action_copy_traffic(ctx);
+	SCOPED(live_traffic_release) struct live_traffic t = action_copy_traffic(ctx);
 	bool wants_second = action_num(a, "second_instance");
-	struct chain s;
+	SCOPED(chain_release) struct chain s = {};
 	int rc = chain_begin(&s, ctx, e);
 
 	if (rc == 0)
@@ -298,8 +295,6 @@ static int deploy_application(struct action_ctx *ctx, const struct action_plan *
 	for (size_t i = 0; i < d.parts.services.len; i++)
 		text_list_release(&d.readers[i].groups);
 	free(d.readers);
-	chain_release(&s);
-	live_traffic_release(&t);
 	application_parts_release(&d.parts);
 	return rc;
 }

@@ -39,16 +39,15 @@ static bool store_can_refuse(size_t kind)
 static bool database_call(const struct database *d, const char *function,
 			  struct strbuf *out)
 {
+	SCOPED(text_free)
 	char *script = store_refusal_script(store_at(d->kind), function, d->saved);
 	const char *const argv[] = {"sh", "-c", script, NULL};
-	struct strbuf unused = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf unused = STRBUF_INIT;
 	struct err ignored = {0};
 	int code = 0;
 	int rc = cluster_exec(d->cluster, d->node, argv, SCRIPT_NS, &code,
 			      out ? out : &unused, &ignored);
 
-	strbuf_release(&unused);
-	free(script);
 	return rc == 0 && code == 0;
 }
 
@@ -60,7 +59,7 @@ static int64_t database_probe(struct database *d)
 	int64_t refuses = -1;
 
 	for (size_t i = 0; refuses < 0 && store_can_refuse(i); i++) {
-		struct strbuf out = STRBUF_INIT;
+		SCOPED(strbuf_release) struct strbuf out = STRBUF_INIT;
 
 		d->kind = i;
 		if (database_call(d, "look", &out) && out.len) {
@@ -68,7 +67,6 @@ static int64_t database_probe(struct database *d)
 			refuses = undo_detail_num(out.buf, "refuses", -1);
 			d->saved = undo_detail_num(out.buf, "saved", 0);
 		}
-		strbuf_release(&out);
 	}
 	return refuses;
 }
@@ -93,13 +91,11 @@ static int database_stop(struct node_job *job, const char *cause, struct err *e)
 /* -1: unknown. */
 static int64_t database_count_writes(const struct database *d)
 {
-	struct strbuf out = STRBUF_INIT;
-	int64_t n = database_call(d, "count", &out)
-			    ? undo_detail_num(strbuf_text(&out), "written", -1)
-			    : -1;
+	SCOPED(strbuf_release) struct strbuf out = STRBUF_INIT;
 
-	strbuf_release(&out);
-	return n;
+	return database_call(d, "count", &out)
+		       ? undo_detail_num(strbuf_text(&out), "written", -1)
+		       : -1;
 }
 
 static int database_add_undo(struct node_job *job, const struct database *d,
@@ -226,8 +222,8 @@ static int fail_database_suits(UNUSED const struct action_row *row,
 static int fail_database_has_subject(struct action_ctx *ctx, const struct action_plan *a,
 				     struct err *e)
 {
-	struct strbuf seen = STRBUF_INIT;
-	struct ids services = {0};
+	SCOPED(strbuf_release) struct strbuf seen = STRBUF_INIT;
+	SCOPED(ids_release) struct ids services = {0};
 	bool runs = false;
 	int rc = action_select_nodes(ctx, a, action_text(a, "service"), &services, &seen,
 				     e);
@@ -236,8 +232,6 @@ static int fail_database_has_subject(struct action_ctx *ctx, const struct action
 		rc = node_process_runs(ctx->cluster,
 				       topology_any_by_id(ctx->topology, services.id[i]),
 				       &runs, e);
-	ids_release(&services);
-	strbuf_release(&seen);
 	return rc < 0 || runs ? rc
 			      : err_set(e, CODE_NO_EFFECT, "the database is not running");
 }

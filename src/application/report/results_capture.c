@@ -147,7 +147,7 @@ static json_t *captured_nodes_json(UNUSED const void *context, const void *clien
 {
 	const struct captured_client *c = client;
 	json_t *list = json_array();
-	struct ids seen = {0};
+	SCOPED(ids_release) struct ids seen = {0};
 
 	for (size_t i = 0; i < c->n_connections; i++) {
 		if (ids_has(&seen, c->connections[i].node))
@@ -155,7 +155,6 @@ static json_t *captured_nodes_json(UNUSED const void *context, const void *clien
 		ids_add(&seen, c->connections[i].node);
 		value_push(list, json_integer(c->connections[i].node));
 	}
-	ids_release(&seen);
 	return list;
 }
 

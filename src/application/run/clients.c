@@ -98,11 +98,11 @@ size_t running_count_ended(struct running_scenario *r)
 void running_note_clients(struct running_scenario *r)
 {
 	struct application_run *app = application_of(r);
+	SCOPED(live_traffic_release)
 	struct live_traffic traffic = application_traffic(r, &app->client_waits);
 
 	client_waits_update(&app->client_waits, &traffic, r->view.watched,
 			    clock_now(&r->clock));
-	live_traffic_release(&traffic);
 }
 
 void running_note_action(struct running_scenario *r, const struct action_plan *a)
@@ -169,6 +169,7 @@ static struct service_log *running_second_log(struct running_scenario *r,
 		app->second_logs = xcalloc(r->topology->n_aux_services,
 					   sizeof(struct service_log *));
 	if (!app->second_logs[i]) {
+		SCOPED(text_free)
 		char *name = xasprintf("logs/%s.second.log", service->name);
 		struct err e = {0};
 		struct stream *to = record_stream(r->record, name, &e);
@@ -177,7 +178,6 @@ static struct service_log *running_second_log(struct running_scenario *r,
 			app->second_logs[i] = service_log_new(to);
 		else
 			log_debug("run", "%s", e.msg);
-		free(name);
 	}
 	return app->second_logs[i];
 }

@@ -188,10 +188,9 @@ static void fit_resume(struct running_scenario *r)
 		load_set_interval(r->load, i, w->every_ns);
 	}
 	if (behind) {
-		char *name = fit_group_name(r, behind);
+		SCOPED(text_free) char *name = fit_group_name(r, behind);
 
 		running_announce(r, FACT(RATE_UNFITTED, name));
-		free(name);
 	}
 }
 

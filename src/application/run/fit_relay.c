@@ -50,6 +50,7 @@ static size_t relay_count_waiting(const struct relay_look *l, const struct place
 static void relay_look_thread(void *arg)
 {
 	struct relay_look *l = arg;
+	SCOPED(places_release)
 	struct places topics = {.context = &l->context, .requests = &l->sent};
 	struct watched *w = l->context.copy_watched(l->context.arg);
 	bool is_chosen = l->topic != NULL;
@@ -68,7 +69,6 @@ static void relay_look_thread(void *arg)
 		if (l->topic && strcmp(l->topic, p->plan.target) == 0)
 			l->waiting = relay_count_waiting(l, p);
 	}
-	places_release(&topics);
 	watched_free(w);
 }
 

@@ -53,7 +53,7 @@ static int rehearsal_await_restart(struct running_scenario *r, struct err *e)
 {
 	int64_t timeout_ns = r->plan->phases[r->phase].until.timeout_ns;
 	int64_t until_ns = clock_now(&r->clock) + timeout_ns;
-	struct strbuf seen = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf seen = STRBUF_INIT;
 	int rc = 0;
 
 	running_await_clients(r, timeout_ns);
@@ -63,7 +63,6 @@ static int rehearsal_await_restart(struct running_scenario *r, struct err *e)
 		running_rehearse(r);
 		rc = running_wait_until(r, clock_now(&r->clock) + 50 * NS_PER_MS, e);
 	}
-	strbuf_release(&seen);
 	return rc;
 }
 
@@ -156,7 +155,7 @@ static void rehearsal_add_logged(const struct workload_plan *w, struct strbuf *o
 static void rehearsal_tell_scope(struct running_scenario *r)
 {
 	size_t stages = rehearsal_count_stages(r->plan, NULL);
-	struct strbuf left = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf left = STRBUF_INIT;
 
 	running_stage(r, "will check: crashes, recovery, and lost or duplicated %s",
 		      stages ? "ids along the path" : "records that the capture sees");
@@ -176,7 +175,6 @@ static void rehearsal_tell_scope(struct running_scenario *r)
 				    r->topology->aux_services[i].name);
 	if (left.len)
 		running_stage(r, "will not check: %s", strbuf_text(&left) + strlen("; "));
-	strbuf_release(&left);
 }
 
 /* ---- its result ---- */

@@ -101,7 +101,7 @@ static int pause_await_groups(struct running_scenario *r, struct err *e)
 {
 	int64_t moved_ns = clock_now(&r->clock), until_ns = moved_ns + PAUSE_CATCH_UP_NS;
 	struct pause_lag lag = {-1, -1, -1};
-	struct strbuf seen = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf seen = STRBUF_INIT;
 	int rc = 0;
 
 	for (int calm = 0; rc == 0 && calm < 3;) {
@@ -115,7 +115,6 @@ static int pause_await_groups(struct running_scenario *r, struct err *e)
 		running_tell_wait(r, strbuf_text(&seen), until_ns);
 		rc = running_wait_until(r, now_ns + PAUSE_LOOK_NS, e);
 	}
-	strbuf_release(&seen);
 	return rc < 0 ? -1 : !lag.all;
 }
 

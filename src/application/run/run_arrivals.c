@@ -169,7 +169,7 @@ static int arrival_wait_record(const struct arrival_wait *w, struct running_scen
 			       struct err *e)
 {
 	struct stream *rows = record_stream(r->record, "settle/arrived", e);
-	struct timeline events = {0};
+	SCOPED(timeline_release) struct timeline events = {0};
 
 	if (!rows)
 		return -1;
@@ -182,7 +182,6 @@ static int arrival_wait_record(const struct arrival_wait *w, struct running_scen
 		drain_add_events(w->drains[i], &events);
 	for (size_t i = 0; i < events.len; i++)
 		running_event(r, &events.at[i]);
-	timeline_release(&events);
 	return 0;
 }
 

@@ -61,13 +61,12 @@ bool running_connectors_have_started(struct running_scenario *r, struct strbuf *
 
 int running_check_connectors(struct running_scenario *r, struct err *e)
 {
-	struct strbuf which = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf which = STRBUF_INIT;
 	int rc = 0;
 
 	if (connect_watch_find(application_of(r)->connect, CONNECTOR_FAILED, &which))
 		rc = err_set(e, CODE_REHEARSAL_FAILED,
 			     "%s has failed; correct its configuration",
 			     strbuf_text(&which));
-	strbuf_release(&which);
 	return rc;
 }

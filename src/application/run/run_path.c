@@ -5,11 +5,11 @@
 #include "application/arrival/stage_roles.h"
 #include "application/fault/application_parts.h"
 #include "base/log.h"
+#include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
 #include "model/plan/path.h"
 #include "model/plan/program.h"
-#include "base/mem.h"
 
 struct path_search {
 	struct stage_context context;
@@ -68,12 +68,11 @@ static void path_search_ignore_tools(struct path_search *s, struct running_scena
 	for (size_t i = 0; s->plan->databases.len && i < r->topology->n_aux_services;
 	     i++) {
 		const struct node *n = &r->topology->aux_services[i];
-		struct strbuf addresses = STRBUF_INIT;
+		SCOPED(strbuf_release) struct strbuf addresses = STRBUF_INIT;
 
 		if (!n->left_out && plan_ignores(r->plan, n->name) &&
 		    cluster_addresses(r->cluster, n, &addresses, &(struct err){0}) == 0)
 			path_survey_ignore_client(&s->survey, strbuf_text(&addresses));
-		strbuf_release(&addresses);
 	}
 }
 
@@ -82,7 +81,7 @@ static void path_search_name_writers(struct path_search *s, struct running_scena
 {
 	SCOPED(live_traffic_release)
 	struct live_traffic traffic = running_copy_traffic(r);
-	struct ids services = {0};
+	SCOPED(ids_release) struct ids services = {0};
 
 	traffic_list_services(&traffic, r->topology, &services);
 	if (s->entry)
@@ -90,30 +89,26 @@ static void path_search_name_writers(struct path_search *s, struct running_scena
 	for (size_t i = 0; s->plan->databases.len && i < r->topology->n_aux_services;
 	     i++) {
 		const struct node *n = &r->topology->aux_services[i];
-		struct strbuf addresses = STRBUF_INIT;
+		SCOPED(strbuf_release) struct strbuf addresses = STRBUF_INIT;
 
 		if (ids_has(&services, n->id) &&
 		    cluster_addresses(r->cluster, n, &addresses, &(struct err){0}) == 0)
 			path_survey_name_writer(&s->survey, n->name,
 						strbuf_text(&addresses));
-		strbuf_release(&addresses);
 	}
-	ids_release(&services);
 }
 
 static int path_search_logs(struct path_search *s, struct running_scenario *r,
 			    struct err *e)
 {
+	SCOPED(live_traffic_release)
 	struct live_traffic traffic = running_copy_traffic(r);
 	struct wanted_logs all = path_wanted_logs(s->plan, &traffic, r->view.watched);
-	int rc;
 
 	for (size_t i = 0; i < all.len; i++)
 		if (!plan_ignores(r->plan, all.at[i].origin))
 			s->logs.at[s->logs.len++] = all.at[i];
-	rc = s->logs.len ? path_search_call(s, r, path_logs_thread, e) : 0;
-	live_traffic_release(&traffic);
-	return rc;
+	return s->logs.len ? path_search_call(s, r, path_logs_thread, e) : 0;
 }
 
 static int path_search_find(struct path_search *s, struct running_scenario *r,
@@ -149,11 +144,9 @@ static bool plan_finds_paths_after(const struct plan *p, int phase)
 static const struct node *path_find_entry(const struct running_scenario *r,
 					  size_t workload)
 {
-	char *host = workload_entry_host(&r->plan->workloads[workload]);
-	const struct node *n = host ? topology_any_by_name(r->topology, host) : NULL;
+	SCOPED(text_free) char *host = workload_entry_host(&r->plan->workloads[workload]);
 
-	free(host);
-	return n;
+	return host ? topology_any_by_name(r->topology, host) : NULL;
 }
 
 static int path_search_run(struct running_scenario *r, size_t workload, int phase,
@@ -167,7 +160,7 @@ static int path_search_run(struct running_scenario *r, size_t workload, int phas
 	int rc = s.plan->n_arrives && s.decides_roles
 			 ? path_search_call(&s, r, path_check_thread, e)
 			 : 0;
-	char *text;
+	SCOPED(text_free) char *text = nullptr;
 
 	if (rc == 0 && s.plan->finds_path && plan_finds_paths_after(r->plan, phase))
 		rc = path_search_find(&s, r, e);
@@ -181,7 +174,6 @@ static int path_search_run(struct running_scenario *r, size_t workload, int phas
 		running_stage(r, "path: %s → %s", s.entry->name, text);
 	else if (rc == 0 && *text)
 		running_stage(r, "path: %s", text);
-	free(text);
 	return rc;
 }
 

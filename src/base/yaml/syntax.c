@@ -256,10 +256,9 @@ void syntax_error(const yaml_parser_t *yaml, const struct source *s, struct diag
 {
 	const char *problem = yaml->problem ? yaml->problem : "out of memory";
 	struct source unparsed = source_as_unparsed(s);
-	struct strbuf what = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf what = STRBUF_INIT;
 
 	strbuf_addf(&what, "%s%s%s", yaml->context ? yaml->context : "",
 		    yaml->context ? ": " : "", problem);
 	syntax_report_error(yaml, &unparsed, strbuf_text(&what), d);
-	strbuf_release(&what);
 }

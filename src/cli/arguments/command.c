@@ -108,7 +108,7 @@ static size_t find_letter(char letter)
 static int unknown_option(const char *name, size_t len, struct err *e)
 {
 	/* "--sed=4": the value is no part of the mistake */
-	char *word = xstrndup(name, len);
+	SCOPED(text_free) char *word = xstrndup(name, len);
 	const char *near = str_nearest(word, cli_options, OPTION_COUNT,
 				       sizeof(cli_options[0]));
 
@@ -118,7 +118,6 @@ static int unknown_option(const char *name, size_t len, struct err *e)
 	else
 		(void)err_set(e, CODE_OPTION_UNKNOWN,
 			      "unknown option '--%s'; see 'kchaos --help'", word);
-	free(word);
 	return -1;
 }
 

@@ -123,14 +123,12 @@ int cmd_down_remove_project(const struct cli *cli, const char *project, struct e
 
 int command_down(const struct cli *cli, struct err *e)
 {
-	char *project = choose_own_project(cli, e);
-	int rc = project && check_unused(cli, project, "down", e) == 0 &&
-				 cmd_down_check_not_adopted(cli, project, e) == 0
-			 ? cmd_down_remove_project(cli, project, e)
-			 : -1;
+	SCOPED(text_free) char *project = choose_own_project(cli, e);
 
-	free(project);
-	return rc;
+	return project && check_unused(cli, project, "down", e) == 0 &&
+			       cmd_down_check_not_adopted(cli, project, e) == 0
+		       ? cmd_down_remove_project(cli, project, e)
+		       : -1;
 }
 
 /* The project; also one whose nodes are gone, as long as there is a journal of it. */
@@ -234,13 +232,11 @@ static int heal_project(const struct cli *cli, const char *project, bool quiet,
 
 static int cmd_heal_containers(const struct cli *cli, struct err *e)
 {
-	char *project = choose_own_project(cli, e);
-	int rc = project && check_unused(cli, project, "heal", e) == 0
-			 ? heal_project(cli, project, cli->count[OPTION_QUIET] > 0, e)
-			 : -1;
+	SCOPED(text_free) char *project = choose_own_project(cli, e);
 
-	free(project);
-	return rc;
+	return project && check_unused(cli, project, "heal", e) == 0
+		       ? heal_project(cli, project, cli->count[OPTION_QUIET] > 0, e)
+		       : -1;
 }
 
 static void cmd_heal_print_step(UNUSED void *arg, UNUSED int32_t node, bool is_error,

@@ -17,8 +17,8 @@ static bool is_a_file(const char *name)
 /* The scenario alone is read: its Compose file need not be there yet. */
 static int cmd_explain_scenario(const char *path, struct strbuf *out, struct err *e)
 {
-	struct diags d = {0};
-	struct scenario s;
+	SCOPED(diags_release) struct diags d = {0};
+	SCOPED(scenario_release) struct scenario s = {};
 	int rc = scenario_load_adopted(&s, path, &d);
 
 	if (rc == 0) {
@@ -30,8 +30,6 @@ static int cmd_explain_scenario(const char *path, struct strbuf *out, struct err
 			     "'%s' has errors; `kchaos validate %s` lists them", path,
 			     path);
 	}
-	scenario_release(&s);
-	diags_release(&d);
 	return rc;
 }
 
@@ -52,7 +50,7 @@ static int cmd_explain_fail_unknown(const struct terms *all, const char *name,
 static bool cmd_explain_command(const char *name, bool follows_term, struct strbuf *out)
 {
 	const struct command *c = cli_find_command(name);
-	char *text;
+	SCOPED(text_free) char *text = nullptr;
 
 	if (!c)
 		return false;
@@ -61,7 +59,6 @@ static bool cmd_explain_command(const char *name, bool follows_term, struct strb
 			 c->details ? " " : "", c->name);
 	strbuf_addstr(out, follows_term ? "\n" : "");
 	layout_wrap(out, text, 0, 2, (size_t)live_columns());
-	free(text);
 	return true;
 }
 
@@ -70,7 +67,7 @@ static int explain(const struct terms *all, const char *name, struct strbuf *out
 		   struct err *e)
 {
 	struct err ignored = {0};
-	char *path;
+	SCOPED(text_free) char *path = nullptr;
 	bool found;
 	int rc = 0;
 
@@ -85,14 +82,13 @@ static int explain(const struct terms *all, const char *name, struct strbuf *out
 	} else if (!found) {
 		rc = cmd_explain_fail_unknown(all, name, e);
 	}
-	free(path);
 	return rc;
 }
 
 int command_explain(const struct cli *cli, struct err *e)
 {
-	struct strbuf out = STRBUF_INIT;
-	struct terms all;
+	SCOPED(strbuf_release) struct strbuf out = STRBUF_INIT;
+	SCOPED(terms_release) struct terms all = {};
 	int rc = 0;
 
 	terms_all(&all);
@@ -105,7 +101,5 @@ int command_explain(const struct cli *cli, struct err *e)
 	}
 	if (rc == 0)
 		(void)fputs(strbuf_text(&out), stdout); /* main() checks stdout */
-	strbuf_release(&out);
-	terms_release(&all);
 	return rc;
 }

@@ -106,14 +106,13 @@ int ci_read_header(const char *header, struct pair_list *out, struct err *e)
 {
 	size_t len = strcspn(header, ":");
 	const char *value = header + len + strspn(header + len, ": ");
-	char *name;
+	SCOPED(text_free) char *name = nullptr;
 
 	if (!len || !*value)
 		return err_set(e, CODE_OPTION_VALUE,
 			       "option '--header' must be 'Name: value'");
 	name = xstrndup(header, len);
 	pair_list_set(out, name, value);
-	free(name);
 	return 0;
 }
 
@@ -217,29 +216,26 @@ static int ci_add_options(struct init_ci *ci, struct err *e)
 static void ci_warn_if_outside(const struct init_ci *ci, const struct service *s,
 			       const char *path)
 {
-	char *inside = project_path_from_root(ci->root, path);
+	SCOPED(text_free) char *inside = project_path_from_root(ci->root, path);
 
 	if (!inside && !str_starts(path, "/var/run/") && !str_starts(path, "/etc/"))
 		log_warning(
 			CODE_COMPOSE_IGNORED, "init",
 			"service '%s' needs '%s', which is outside the repository: move it there, or let the job provide it",
 			s->name, path);
-	free(inside);
 }
 
 static bool ci_needs_buildkit(const struct service_build *b)
 {
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	struct err unread = {0};
+	SCOPED(text_free)
 	char *feature = !b->is_remote && service_build_dockerfile(b, &text, &unread) == 0
 				? dockerfile_buildkit_feature(strbuf_text(&text),
 							      &b->args)
 				: NULL;
-	bool needs = feature || b->is_remote || b->plugin_key;
 
-	strbuf_release(&text);
-	free(feature);
-	return needs;
+	return feature || b->is_remote || b->plugin_key;
 }
 
 static int ci_add_compose_file(struct init_ci *ci, const char *path, struct err *e)
@@ -285,9 +281,10 @@ static int ci_review_project(struct init_ci *ci, const struct compose *c, struct
 /* From a file in the scenario's folder, where its paths start. */
 static int ci_validate(struct init_ci *ci, const char *text, struct err *e)
 {
+	SCOPED(text_free)
 	char *path = xasprintf("%s/.kchaos-job-%d.yaml", ci->dir, (int)getpid());
 	struct cli job = *ci->cli;
-	struct opened o = {0};
+	SCOPED(opened_release) struct opened o = {0};
 	int rc = file_write_atomic(path, text, strlen(text), e);
 
 	job.count[OPTION_QUIET] = 1;
@@ -304,8 +301,6 @@ static int ci_validate(struct init_ci *ci, const char *text, struct err *e)
 	}
 	if (rc == 0)
 		rc = ci_review_project(ci, o.compose, e);
-	opened_release(&o);
-	free(path);
 	return rc;
 }
 
@@ -313,11 +308,9 @@ static int ci_validate(struct init_ci *ci, const char *text, struct err *e)
 
 static int ci_read_shipped(const char *name, struct strbuf *out, struct err *e)
 {
-	char *path = shipped_path(name);
-	int rc = file_read(path, JOB_FILE_MAX, out, e);
+	SCOPED(text_free) char *path = shipped_path(name);
 
-	free(path);
-	return rc;
+	return file_read(path, JOB_FILE_MAX, out, e);
 }
 
 /* Parts of letters, digits and ".-_+" with a '/' between them. Returns how many; 0: it is something else. */

@@ -100,15 +100,13 @@ static void fixture_adapt_import(const char *dir, const char *text, struct strbu
 static int fixture_read(const struct fixture_row *row, const char *dir, const char *file,
 			struct strbuf *out, struct err *e)
 {
+	SCOPED(text_free)
 	char *name = xasprintf("src/fixtures/%s/%s", row->name, path_last(file));
-	char *path = shipped_path(name);
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(text_free) char *path = shipped_path(name);
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	int rc = file_read(path, FIXTURE_FILE_MAX, &text, e);
 
 	fixture_adapt_import(dir, strbuf_text(&text), out);
-	strbuf_release(&text);
-	free(path);
-	free(name);
 	return rc;
 }
 

@@ -31,7 +31,7 @@ static void explain_print(const struct plan_printer *t, size_t indent, const cha
 
 static void explain_topic(const struct plan_printer *t, const struct topic_plan *p)
 {
-	struct strbuf more = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf more = STRBUF_INIT;
 
 	if (p->existing) {
 		explain_print(
@@ -42,15 +42,14 @@ static void explain_topic(const struct plan_printer *t, const struct topic_plan 
 	}
 	for (size_t i = 0; i < p->config.len; i++) {
 		const struct param *setting = &p->config.item[i];
+		SCOPED(text_free)
 		char *shown = secret_shown_setting(setting->name, setting->text);
 
 		strbuf_addf(&more, ", %s %s", setting->name, shown);
-		free(shown);
 	}
 	explain_print(t, 2, "- topic %s: %d partition%s, %d replica%s%s", p->name,
 		      p->partitions, p->partitions == 1 ? "" : "s", p->replication,
 		      p->replication == 1 ? "" : "s", strbuf_text(&more));
-	strbuf_release(&more);
 }
 
 static void explain_producer(const struct plan_printer *t, const struct workload_plan *w)
@@ -123,12 +122,11 @@ static void explain_action_values(const struct action_plan *a, struct strbuf *ou
 {
 	for (size_t i = 0; i < a->params.len; i++) {
 		const struct param *p = &a->params.item[i];
-		char *shown = action_param_shown(p->name, p->text);
+		SCOPED(text_free) char *shown = action_param_shown(p->name, p->text);
 
 		if (strcmp(p->name, "target") != 0 && strcmp(p->name, "as") != 0 &&
 		    strcmp(p->name, "at") != 0)
 			strbuf_addf(out, ", %s %s", p->name, shown);
-		free(shown);
 	}
 }
 

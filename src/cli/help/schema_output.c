@@ -31,7 +31,7 @@ static json_t *schema_of_letter(char type)
 static json_t *schema_of_type(const char *type)
 {
 	size_t n = strlen(type);
-	char *inner;
+	SCOPED(text_free) char *inner = nullptr;
 	json_t *out;
 
 	if (type[n - 1] != '?' && *type != '[')
@@ -39,7 +39,6 @@ static json_t *schema_of_type(const char *type)
 	inner = *type == '[' ? xstrndup(type + 1, n - 2) : xstrndup(type, n - 1);
 	out = *type == '[' ? schema_list(schema_of_type(inner), 0)
 			   : schema_any_of(schema_of_type(inner), schema_type("null"));
-	free(inner);
 	return out;
 }
 

@@ -117,18 +117,12 @@ static struct compose *scenario_load_own_compose(const struct scenario *s)
 {
 	const struct ynode *named = ynode_get(ynode_get(s->doc.root, "cluster"),
 					      "compose");
-	char *dir = path_dir(s->plan.file);
-	char *path = named ? path_join(dir, named->text) : NULL;
+	SCOPED(text_free) char *dir = path_dir(s->plan.file);
+	SCOPED(text_free) char *path = named ? path_join(dir, named->text) : NULL;
 	struct compose_opts opts = {0};
-	struct diags ignored = {0};
-	struct compose *c = path && file_exists(path)
-				    ? compose_load(path, &opts, &ignored)
-				    : NULL;
+	SCOPED(diags_release) struct diags ignored = {0};
 
-	diags_release(&ignored);
-	free(path);
-	free(dir);
-	return c;
+	return path && file_exists(path) ? compose_load(path, &opts, &ignored) : NULL;
 }
 
 static void scenario_check_with_compose(struct scenario *s, const struct compose *c,
@@ -192,7 +186,7 @@ static int scenario_load_cluster(const struct cli *cli, struct scenario_source s
 static void scenario_check_despite_errors(const struct cli *cli, struct scenario *s,
 					  struct diags *d)
 {
-	struct diags later = DIAGS_INIT;
+	SCOPED(diags_release) struct diags later = DIAGS_INIT;
 	struct err again = {0};
 	struct compose *c = s->plan.compose && !s->has_cluster_errors &&
 					    cli_apply_options(cli, &s->plan, &again) == 0
@@ -202,7 +196,6 @@ static void scenario_check_despite_errors(const struct cli *cli, struct scenario
 	if (c)
 		scenario_check_selectors(s, compose_topology(c), d);
 	compose_free(c);
-	diags_release(&later);
 }
 
 static struct scenario_source scenario_source_of(const struct cli *cli, const char *path,
@@ -265,7 +258,8 @@ static int scenario_load_with_compose(const struct cli *cli, const char *name,
 				      struct err *e)
 {
 	const char *other = cli->value[OPTION_COMPOSE];
-	char *path = scenario_path_of(cli, name, e);
+	SCOPED(text_free) char *path = scenario_path_of(cli, name, e);
+	SCOPED(text_free)
 	char *compose = path && other ? compose_find_first(other, e) : NULL;
 	struct scenario_source src = scenario_source_of(cli, path, compose);
 	int rc = path && (compose || !other) ? 0 : -1;
@@ -280,8 +274,6 @@ static int scenario_load_with_compose(const struct cli *cli, const char *name,
 	if (rc == 0 && (*out || !choose_ports))
 		rc = scenario_check_clients(
 			s, *out ? compose_topology(*out)->image : NULL, d, e);
-	free(path);
-	free(compose);
 	return rc;
 }
 
@@ -293,13 +285,10 @@ struct scenario_trial {
 static bool scenario_fits(const void *arg, const struct compose *c)
 {
 	const struct scenario_trial *t = arg;
-	struct diags d = DIAGS_INIT;
-	bool fits;
+	SCOPED(diags_release) struct diags d = DIAGS_INIT;
 
 	scenario_check_with_compose(t->scenario, c, t->is_other, &d);
-	fits = diags_count_errors(&d) == 0;
-	diags_release(&d);
-	return fits;
+	return diags_count_errors(&d) == 0;
 }
 
 /* The fewest nodes, more than the file has, with which the scenario is accepted; 0: that does not help. */
@@ -326,7 +315,7 @@ static int nodes_that_help(const struct cli *cli, struct scenario *s,
 static int open_checked(struct opened *o, const struct cli *cli, const char *name,
 			bool choose_ports, struct err *e)
 {
-	struct scenario s = {0};
+	SCOPED(scenario_release) struct scenario s = {0};
 	struct diags d = {0};
 	int rc;
 
@@ -348,7 +337,6 @@ static int open_checked(struct opened *o, const struct cli *cli, const char *nam
 	cli_save_sets(cli, &s.plan);
 	if (rc == 0)
 		scenario_take_plan(&s, &o->plan);
-	scenario_release(&s);
 	return rc;
 }
 
@@ -369,19 +357,18 @@ int check_scenario(struct opened *o, const struct cli *cli, const char *name,
 
 bool checked_has_fixed_address(const struct opened *o)
 {
-	struct diags told_before = DIAGS_INIT;
+	SCOPED(diags_release) struct diags told_before = DIAGS_INIT;
 	struct compose *c = load_compose(&o->plan, NULL, true, &told_before);
 	bool is_fixed = !c || compose_has_fixed_address(c);
 
 	compose_free(c);
-	diags_release(&told_before);
 	return is_fixed;
 }
 
 int diagnose_scenario(struct opened *o, const struct cli *cli, const char *name,
 		      struct diags *out, struct err *e)
 {
-	struct scenario s = {0};
+	SCOPED(scenario_release) struct scenario s = {0};
 	int rc;
 
 	*o = (struct opened){0};
@@ -394,7 +381,6 @@ int diagnose_scenario(struct opened *o, const struct cli *cli, const char *name,
 	}
 	if (rc == 0)
 		scenario_take_plan(&s, &o->plan);
-	scenario_release(&s);
 	return rc;
 }
 
@@ -473,7 +459,7 @@ static int open_noted(struct opened *o, const struct hosts *hosts,
 
 int open_compose(struct opened *o, const struct cli *cli, struct err *e)
 {
-	struct hosts hosts = {0};
+	SCOPED(hosts_release) struct hosts hosts = {0};
 	char suffix[SUFFIX_SIZE];
 	struct compose_opts how = {
 		.project = cli->value[OPTION_PROJECT],
@@ -489,6 +475,7 @@ int open_compose(struct opened *o, const struct cli *cli, struct err *e)
 		.in_place = cli->in_place,
 		.cpu_priority = cli_cpu_priority(cli, CPU_PRIORITY_MODEST)};
 	struct diags d = {0};
+	SCOPED(text_free)
 	char *path = compose_find_first(cli->n_args ? cli->args[0] : ".", e);
 	int rc = path ? hosts_of_option(cli, &hosts, e) : -1;
 
@@ -519,8 +506,6 @@ int open_compose(struct opened *o, const struct cli *cli, struct err *e)
 	diags_release(&d);
 	if (rc == 0)
 		rc = open_noted(o, &hosts, &opts, e);
-	hosts_release(&hosts);
-	free(path);
 	return rc;
 }
 

@@ -18,7 +18,7 @@ static void peculiar_warn_of_nodes(const struct compose *c,
 				   bool (*fits)(const struct service *s),
 				   enum msg_id text, enum msg_id fix, struct diags *out)
 {
-	struct text_list names = {0};
+	SCOPED(text_list_release) struct text_list names = {0};
 
 	for (size_t i = 0; i < c->topology.len; i++) {
 		const struct service *s = compose_service(c, c->topology.nodes[i].name);
@@ -30,7 +30,6 @@ static void peculiar_warn_of_nodes(const struct compose *c,
 		peculiar_warn(out, compose_service(c, names.items[0]),
 			      MESSAGE_OF(text, message_of_names(&names)),
 			      message_make(fix, NULL));
-	text_list_release(&names);
 }
 
 static bool files_show_all_settings(const struct compose *c)
@@ -39,13 +38,12 @@ static bool files_show_all_settings(const struct compose *c)
 
 	for (size_t i = 0; is_whole && i < c->topology.len; i++) {
 		const struct service *s = compose_service(c, c->topology.nodes[i].name);
-		struct settings all = {0};
+		SCOPED(settings_release) struct settings all = {0};
 
 		if (!s)
 			return false;
 		settings_read(s, &all, NULL);
 		is_whole = settings_are_whole(s, &all);
-		settings_release(&all);
 	}
 	return is_whole;
 }
@@ -53,19 +51,18 @@ static bool files_show_all_settings(const struct compose *c)
 static void peculiar_warn_of_roles(const struct compose *c, struct diags *out)
 {
 	const struct topology *t = &c->topology;
-	struct effective_settings all = {0};
+	SCOPED(effective_settings_release) struct effective_settings all = {0};
 
 	effective_settings_add_setups(&all, t);
 	for (enum setting_id id = 0; id < SETTINGS_WITH_KEY; id++) {
+		SCOPED(peculiarity_release)
 		struct peculiarity p = peculiarity_of_written_setting(&all, t, id);
 
 		if (p.nodes.len)
 			peculiar_warn(out,
 				      compose_service(c, topology_name(t, p.nodes.id[0])),
 				      p.text, p.fix);
-		peculiarity_release(&p);
 	}
-	effective_settings_release(&all);
 }
 
 static bool service_names_dns(const struct service *s)

@@ -80,13 +80,12 @@ static void program_choose_topics(const struct cli *cli, const struct compose *c
 	if (is_guessed)
 		program_report_no_topic(cli, c, all, d);
 	for (size_t i = 0; i < cli->programs.len; i++) {
-		struct text_list named = all[i].topics;
+		SCOPED(text_list_release) struct text_list named = all[i].topics;
 
 		all[i].topics = (struct text_list){0};
 		for (size_t k = 0; is_guessed && k < named.len; k++)
 			if (!compose_may_create(c, named.items[k]))
 				text_list_add(&all[i].topics, named.items[k]);
-		text_list_release(&named);
 	}
 	cli_split_list(cli, OPTION_CREATE_TOPIC, &all[0].topics);
 }
@@ -141,7 +140,7 @@ int program_option_lines(const struct cli *cli, const struct plan *plan,
 			 const struct compose *c, const char *dir,
 			 struct option_lines *out, struct diags *d, struct err *e)
 {
-	struct text_list names = {0};
+	SCOPED(text_list_release) struct text_list names = {0};
 	struct script_source *all;
 
 	if (cli->count[OPTION_CREATE_TOPIC] &&
@@ -174,7 +173,6 @@ int program_option_lines(const struct cli *cli, const struct plan *plan,
 		strbuf_addstr(
 			&out->top,
 			"prefix: kchaos-    # keeps these topics apart from those of your programs\n");
-	text_list_release(&names);
 	free(all);
 	return 0;
 }

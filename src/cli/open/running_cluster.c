@@ -97,7 +97,7 @@ static int scenario_fit_adopted(const struct cli *cli, struct scenario *s,
 static int scenario_check_adopted(struct scenario *s, const char *path,
 				  const struct topology *t, struct err *e)
 {
-	struct diags d = {0};
+	SCOPED(diags_release) struct diags d = {0};
 	int rc;
 
 	(void)scenario_check(s, t, &d);      /* counted below */
@@ -106,7 +106,6 @@ static int scenario_check_adopted(struct scenario *s, const char *path,
 	if (rc == 0)
 		rc = scenario_check_clients(s, t->image, &d, e);
 	diags_print(&d);
-	diags_release(&d);
 	return rc;
 }
 
@@ -132,8 +131,8 @@ int scenario_apply_unattached(const struct cli *cli, struct scenario_source src,
 int open_adopted(struct opened *o, const struct cli *cli, struct err *e)
 {
 	struct cluster_opts opts = {.adopt = true};
-	struct scenario s = {0};
-	char *path = scenario_find(cli->args[0], e);
+	SCOPED(scenario_release) struct scenario s = {0};
+	SCOPED(text_free) char *path = scenario_find(cli->args[0], e);
 	int rc = path ? load_adopted(cli, &s, path, e) : -1;
 
 	*o = (struct opened){0};
@@ -150,8 +149,6 @@ int open_adopted(struct opened *o, const struct cli *cli, struct err *e)
 	cli_apply_outside(cli, &s.plan);
 	if (rc == 0)
 		scenario_take_plan(&s, &o->plan);
-	scenario_release(&s);
-	free(path);
 	return rc;
 }
 
@@ -160,7 +157,7 @@ int open_external(struct opened *o, const struct cli *cli, struct scenario *s,
 {
 	const struct topology *t;
 	bool has_failed;
-	char *path;
+	SCOPED(text_free) char *path = nullptr;
 
 	o->cluster = cli_products.open_external(&s->plan.external, &s->plan.client, e);
 	if (!o->cluster)
@@ -172,6 +169,5 @@ int open_external(struct opened *o, const struct cli *cli, struct scenario *s,
 		     cli_products.confirm_external(cli, &s->plan, t, e) < 0 ||
 		     cli_products.choose_external_topics(o->cluster, &s->plan, e) < 0;
 	scenario_allow_distance(s, t);
-	free(path);
 	return has_failed ? -1 : 0;
 }

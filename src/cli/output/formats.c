@@ -57,12 +57,11 @@ static int as_json(const struct report_request *t, struct strbuf *out,
 		   UNUSED struct err *e)
 {
 	for (size_t i = 0; i < t->len; i++) {
-		char *json = report_json(&t->runs[i].f, &t->runs[i].v);
+		SCOPED(text_free) char *json = report_json(&t->runs[i].f, &t->runs[i].v);
 
 		if (t->len > 1)
 			strbuf_addstr(out, i ? ",\n" : "[\n");
 		strbuf_addstr(out, json);
-		free(json);
 	}
 	if (t->len > 1)
 		strbuf_addstr(out, "]\n");
@@ -94,7 +93,7 @@ const struct format formats[] = {
 
 const struct format *format_find(const char *name, struct err *e)
 {
-	struct strbuf all = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf all = STRBUF_INIT;
 	const struct format *found = NULL;
 
 	if (strcmp(name, "markdown") == 0)
@@ -111,7 +110,6 @@ const struct format *format_find(const char *name, struct err *e)
 	if (!found)
 		(void)err_set(e, CODE_WORD_UNKNOWN, "there is no format '%s': %s", name,
 			      strbuf_text(&all));
-	strbuf_release(&all);
 	return found;
 }
 
@@ -163,7 +161,7 @@ int format_write_report(const struct format *format, const struct report_request
 			struct err *e)
 {
 	struct report_request asked = *t;
-	struct strbuf out = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf out = STRBUF_INIT;
 	struct report_extras extras = {0};
 	struct output_file text = {.path = t->file,
 				   .bytes = &out,
@@ -183,7 +181,6 @@ int format_write_report(const struct format *format, const struct report_request
 	else if (rc == 0)
 		console_write_raw(stdout, strbuf_text(&out), out.len);
 	format_release_extras(&extras);
-	strbuf_release(&out);
 	return rc;
 }
 

@@ -21,7 +21,7 @@ static int github_append_file(const char *path, const struct strbuf *text, struc
 
 static void github_append_summary(const char *section, const char *path)
 {
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	struct err e = {0};
 
 	github_fit_summary(section, GITHUB_SUMMARY_MOST, &text);
@@ -29,14 +29,13 @@ static void github_append_summary(const char *section, const char *path)
 	if (github_append_file(path, &text, &e) < 0)
 		log_warning(CODE_SUMMARY, "github",
 			    "%s: the job's summary lacks this run", e.msg);
-	strbuf_release(&text);
 }
 
 /* Standard output may be JSON for a program; GitHub reads commands from both streams. */
 void github_write_report_in_ci(const struct loaded_run *run)
 {
 	const char *summary = environment_get("GITHUB_STEP_SUMMARY");
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 
 	if (summary && *summary) {
 		report_markdown(&run->f, &run->v, &text);
@@ -46,7 +45,6 @@ void github_write_report_in_ci(const struct loaded_run *run)
 	if (str_is(environment_get("GITHUB_ACTIONS"), "true"))
 		github_annotations(run, &text);
 	console_write_raw(stderr, strbuf_text(&text), text.len);
-	strbuf_release(&text);
 }
 
 void github_write_section_in_ci(const char *section)

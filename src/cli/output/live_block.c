@@ -48,7 +48,7 @@ static void live_item(struct live_page *p, const char *paint, const char *fmt, .
 static void live_item(struct live_page *p, const char *paint, const char *fmt, ...)
 {
 	size_t columns = p->look->columns ? p->look->columns : SIZE_MAX, width;
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	va_list ap;
 
 	paint = p->look->colour ? paint : NULL;
@@ -69,7 +69,6 @@ static void live_item(struct live_page *p, const char *paint, const char *fmt, .
 			    columns);
 		p->at = 0;
 	}
-	strbuf_release(&text);
 }
 
 static void live_row_at(struct live_page *p, int64_t at_ns)
@@ -82,12 +81,11 @@ void live_add_line(const struct live_look *look, int64_t at_ns, const char *text
 		   struct strbuf *out)
 {
 	struct live_page p = {.look = look, .out = out};
-	char *masked = secret_mask(text);
+	SCOPED(text_free) char *masked = secret_mask(text);
 
 	live_row_at(&p, at_ns);
 	live_item(&p, NULL, "%s", masked);
 	live_row_end(&p);
-	free(masked);
 }
 
 /* ---- the phase ---- */

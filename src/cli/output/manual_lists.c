@@ -78,10 +78,9 @@ void manual_list_options(const struct markup *m, struct strbuf *out)
 		out);
 	m->begin_list("option|meaning", out);
 	for (size_t o = 0; o < OPTION_COUNT; o++) {
-		char *usage = cli_option_usage(o);
+		SCOPED(text_free) char *usage = cli_option_usage(o);
 
 		m->item(usage, cli_options[o].help, out);
-		free(usage);
 	}
 	m->end_list(out);
 }
@@ -122,7 +121,7 @@ static void manual_list_term(const struct markup *m, const struct term *t,
 			     struct strbuf *out)
 {
 	const struct answer_row *answer = t->kind == TERM_ANSWER ? t->row : NULL;
-	struct strbuf help = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf help = STRBUF_INIT;
 
 	strbuf_addstr(&help, t->help);
 	if (t->kind == TERM_REASON)
@@ -131,13 +130,12 @@ static void manual_list_term(const struct markup *m, const struct term *t,
 		strbuf_addf(&help, ". May name %s", answer_of_text(answer->of));
 	m->item(t->usage && t->kind != TERM_EXIT_CODE ? t->usage : t->name,
 		strbuf_text(&help), out);
-	strbuf_release(&help);
 }
 
 void manual_list_terms(const struct markup *m, enum term_kind kind, struct strbuf *out)
 {
-	char *columns = xasprintf("%s|meaning", term_kind_name(kind));
-	struct terms all;
+	SCOPED(text_free) char *columns = xasprintf("%s|meaning", term_kind_name(kind));
+	SCOPED(terms_release) struct terms all = {};
 
 	terms_all(&all);
 	m->begin_list(columns, out);
@@ -145,8 +143,6 @@ void manual_list_terms(const struct markup *m, enum term_kind kind, struct strbu
 		if (all.at[i].kind == kind)
 			manual_list_term(m, &all.at[i], out);
 	m->end_list(out);
-	terms_release(&all);
-	free(columns);
 }
 
 /* ---- terms with keys ---- */
@@ -245,7 +241,7 @@ static void manual_list_own_keys(const struct markup *m, const struct field *f,
 void manual_list_keys(const struct markup *m, enum term_kind kind, struct strbuf *out)
 {
 	struct common_keys common = {0};
-	struct terms all;
+	SCOPED(terms_release) struct terms all = {};
 
 	terms_all(&all);
 	if (kind == TERM_ACTION)
@@ -269,5 +265,4 @@ void manual_list_keys(const struct markup *m, enum term_kind kind, struct strbuf
 		manual_list_own_keys(m, t->fields, &common, out);
 	}
 	free(common.at);
-	terms_release(&all);
 }

@@ -32,8 +32,8 @@ static void add_script_words(const char *text, struct text_list *out)
 bool service_add_script_words(const struct service *s, const char *word,
 			      struct text_list *out)
 {
-	struct text_list paths = {0};
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(text_list_release) struct text_list paths = {0};
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	struct err ignored = {0}; /* it is one of the image */
 	bool found = false;
 
@@ -45,8 +45,6 @@ bool service_add_script_words(const struct service *s, const char *word,
 		found = service_file_read(s, paths.items[0], &text, &ignored) == 0;
 	if (found && (str_ends(word, ".sh") || str_starts(strbuf_text(&text), "#!")))
 		add_script_words(strbuf_text(&text), out);
-	strbuf_release(&text);
-	text_list_release(&paths);
 	return found;
 }
 
@@ -169,13 +167,12 @@ static bool listens_as_itself(const struct service *s, const struct settings *al
 
 	for (size_t k = 0; k < ARRAY_LEN(keys); k++) {
 		const char *text = settings_get(all, keys[k], NULL);
-		struct listeners l = {0};
+		SCOPED(listeners_release) struct listeners l = {0};
 
 		(void)listeners_parse(text ? text : "", &l); /* those before a mistake */
 		for (size_t i = 0; i < l.len; i++)
 			found |= service_has_name(s, l.items[i].host) ||
 				 service_publishes(s, l.items[i].port);
-		listeners_release(&l);
 	}
 	return found;
 }
@@ -239,8 +236,8 @@ bool service_is_excluded(const struct service *s)
 enum old_kind old_kind_of(const struct service *s)
 {
 	enum old_kind kind = OLD_NONE;
-	struct text_list words = {0};
-	struct settings all = {0};
+	SCOPED(text_list_release) struct text_list words = {0};
+	SCOPED(settings_release) struct settings all = {0};
 
 	settings_read(s, &all, NULL);
 	add_command_words(s, &words);
@@ -251,7 +248,5 @@ enum old_kind old_kind_of(const struct service *s)
 		kind = OLD_ZOOKEEPER;
 	else if (runs_broker(s, &all, &words))
 		kind = kind_of_broker(s, &all, &words);
-	text_list_release(&words);
-	settings_release(&all);
 	return kind;
 }

@@ -31,14 +31,13 @@ static char *listener_prefix(const char *name)
 /* 0: the key is not the listener's. In a variable, the underscore of its name may have become a dot. */
 static size_t listener_prefix_length(const char *key, const char *name)
 {
-	char *prefix = listener_prefix(name);
+	SCOPED(text_free) char *prefix = listener_prefix(name);
 	size_t i = 0;
 	bool is_below;
 
 	while (prefix[i] && (key[i] == prefix[i] || (prefix[i] == '_' && key[i] == '.')))
 		i++;
 	is_below = prefix[i] == '\0';
-	free(prefix);
 	return is_below ? i : 0;
 }
 

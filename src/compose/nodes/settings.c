@@ -258,7 +258,8 @@ static void read_variables(const struct service *s, struct settings *out)
 {
 	for (size_t i = 0; i < s->n_env; i++) {
 		const struct env_var *v = &s->env[i];
-		char *key = setting_key(v->key);
+		SCOPED(text_free) char *key = setting_key(v->key);
+		SCOPED(text_free)
 		char *value = strchr(v->value, '\\') && !strchr(v->value, '\n')
 				      ? properties_unescape(v->value)
 				      : xstrdup(v->value);
@@ -269,8 +270,6 @@ static void read_variables(const struct service *s, struct settings *out)
 						   ? SETTING_CFG_VARIABLE
 						   : SETTING_VARIABLE,
 					   v->at);
-		free(value);
-		free(key);
 	}
 }
 
@@ -288,12 +287,12 @@ void settings_set_by_command(struct settings *out, const struct service *s,
 static void read_overrides(const struct service *s, struct settings *out)
 {
 	static const char option[] = "--override";
-	struct text_list words = {0};
+	SCOPED(text_list_release) struct text_list words = {0};
 
 	start_command_words(s, &words);
 	for (size_t i = 0; i < words.len; i++) {
 		const char *pair = words.items[i], *equals;
-		char *key;
+		SCOPED(text_free) char *key = nullptr;
 
 		if (strcmp(pair, option) == 0 && i + 1 < words.len)
 			pair = words.items[++i];
@@ -306,9 +305,7 @@ static void read_overrides(const struct service *s, struct settings *out)
 			continue;
 		key = xstrndup(pair, (size_t)(equals - pair));
 		settings_set_by_command(out, s, key, equals + 1);
-		free(key);
 	}
-	text_list_release(&words);
 }
 
 /* Where a value stands in the properties file, as a node of a tree: what diagnostics point at. */
@@ -393,8 +390,8 @@ static void settings_read_text(struct settings_reader *r, const char *shown,
 
 static void settings_read_file(struct settings_reader *r, const char *path)
 {
-	char *shown = shown_path(r->service, path);
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(text_free) char *shown = shown_path(r->service, path);
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	struct err e = {0};
 
 	if (!service_has_file(r->service, path))
@@ -406,14 +403,12 @@ static void settings_read_file(struct settings_reader *r, const char *path)
 			     "service '%s': %s", r->service->name, e.msg);
 	else
 		settings_read_text(r, shown, &text);
-	strbuf_release(&text);
-	free(shown);
 }
 
 void settings_read(const struct service *s, struct settings *out, struct diags *d)
 {
 	struct settings_reader r = {.service = s, .out = out, .diags = d};
-	struct settings_file file;
+	SCOPED(settings_file_release) struct settings_file file = {};
 
 	settings_file_find(s, &file);
 	if (file.path && !file.beats_variables)
@@ -428,7 +423,6 @@ void settings_read(const struct service *s, struct settings *out, struct diags *
 			     s->name, file.others);
 	read_overrides(s, out);
 	settings_image_defaults(s, out);
-	settings_file_release(&file);
 }
 
 struct env_var *service_setting(struct service *s, const char *setting)

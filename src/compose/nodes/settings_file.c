@@ -35,9 +35,10 @@ static void add_expanded_script(const struct service *s, const char *text,
 				struct text_list *out)
 {
 	enum { ASSIGNED_MAX = 4096 };
+	SCOPED(service_release)
 	struct service scope = {
 		.name = xstrdup(s->spec.hostname ? s->spec.hostname : s->name)};
-	struct shell_script script;
+	SCOPED(shell_script_release) struct shell_script script = {};
 
 	for (size_t i = 0; i < s->n_env; i++)
 		*GROW(scope.env, scope.n_env) = (struct env_var){
@@ -61,8 +62,6 @@ static void add_expanded_script(const struct service *s, const char *text,
 			text_list_take(out, word);
 		}
 	}
-	shell_script_release(&script);
-	service_release(&scope);
 }
 
 void start_command_words(const struct service *s, struct text_list *out)
@@ -114,32 +113,29 @@ static void split_command(const struct service *s, struct text_list *out)
 
 void start_command_scripts(const struct service *s, struct text_list *out)
 {
-	struct text_list words = {0};
+	SCOPED(text_list_release) struct text_list words = {0};
 
 	split_command(s, &words);
 	for (size_t i = 0; i < words.len; i++)
 		if (words.items[i][0] == '/' && str_ends(words.items[i], ".sh"))
 			text_list_add_once(out, words.items[i]);
-	text_list_release(&words);
 }
 
 /* Words of the command and then of each start script that can be read. */
 static void all_words(const struct service *s, struct text_list *out)
 {
-	struct text_list scripts = {0};
+	SCOPED(text_list_release) struct text_list scripts = {0};
 
 	split_command(s, out);
 	start_command_scripts(s, &scripts);
 	for (size_t i = 0; i < scripts.len; i++) {
-		struct strbuf text = STRBUF_INIT;
+		SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 		struct err ignored = {0}; /* a script is only a hint */
 
 		if (service_has_file(s, scripts.items[i]) &&
 		    service_file_read(s, scripts.items[i], &text, &ignored) == 0)
 			split_script(strbuf_text(&text), out);
-		strbuf_release(&text);
 	}
-	text_list_release(&scripts);
 }
 
 /* Could it be a server's? Those of clients and of the log have their usual names. */
@@ -189,10 +185,9 @@ static bool is_for_formatting(const struct text_list *words, size_t i)
  * named. Caller frees. */
 static char *start_command_config(const struct service *s)
 {
-	struct text_list words = {0};
+	SCOPED(text_list_release) struct text_list words = {0};
 	const char *found = NULL, *started = NULL;
 	bool has_own_file;
-	char *config;
 
 	all_words(s, &words);
 	has_own_file = has_any(&words, image_scripts, false);
@@ -209,9 +204,7 @@ static char *start_command_config(const struct service *s)
 				}
 	}
 	found = started ? started : found;
-	config = xstrdup_or_null(found);
-	text_list_release(&words);
-	return config;
+	return xstrdup_or_null(found);
 }
 
 bool start_command_is_client(const struct service *s)
@@ -246,13 +239,10 @@ bool start_command_is_client(const struct service *s)
 					      "kafka-topics",
 					      "kafka-verifiable-",
 					      NULL};
-	struct text_list words = {0};
-	bool is_client;
+	SCOPED(text_list_release) struct text_list words = {0};
 
 	all_words(s, &words);
-	is_client = has_any(&words, clients, true) && !has_any(&words, servers, false);
-	text_list_release(&words);
-	return is_client;
+	return has_any(&words, clients, true) && !has_any(&words, servers, false);
 }
 
 /* ---- the properties file ---- */
@@ -310,7 +300,7 @@ bool settings_file_has_roles(const char *text)
 
 static bool has_roles(const struct service *s, const char *path)
 {
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	struct err ignored = {0}; /* reported if it is the one that is read */
 	bool found = false;
 
@@ -318,7 +308,6 @@ static bool has_roles(const struct service *s, const char *path)
 		(void)utf8_from_marked(&text);
 		found = settings_file_has_roles(strbuf_text(&text));
 	}
-	strbuf_release(&text);
 	return found;
 }
 
@@ -327,7 +316,7 @@ static bool has_roles(const struct service *s, const char *path)
 static char *whole_path(const struct service *s, const char *written)
 {
 	char *path = placeholders_fill(s, written, NULL), *end;
-	struct text_list files = {0};
+	SCOPED(text_list_release) struct text_list files = {0};
 	const char *rest = path ? path : strchr(written, '/');
 
 	if (path && *path == '/')
@@ -341,7 +330,6 @@ static char *whole_path(const struct service *s, const char *written)
 	for (size_t i = 0; end && i < files.len && !path; i++)
 		if (str_ends(files.items[i], end))
 			path = xstrdup(files.items[i]);
-	text_list_release(&files);
 	free(end);
 	return path;
 }
@@ -349,17 +337,15 @@ static char *whole_path(const struct service *s, const char *written)
 /* The file that the command or a start script names, if it can be seen. Caller frees. */
 static char *named_file(const struct service *s)
 {
-	char *written = start_command_config(s);
+	SCOPED(text_free) char *written = start_command_config(s);
 	char *path = written ? whole_path(s, written) : NULL;
-	char *source = path ? service_file_source(s, path) : NULL;
+	SCOPED(text_free) char *source = path ? service_file_source(s, path) : NULL;
 
 	/* A mounted file that does not exist is reported later. */
 	if (path && !source && !service_has_file(s, path)) {
 		free(path);
 		path = NULL;
 	}
-	free(source);
-	free(written);
 	return path;
 }
 
@@ -426,7 +412,8 @@ void settings_file_find(const struct service *s, struct settings_file *out)
 
 void settings_file_candidates(const struct service *s, struct text_list *out)
 {
-	char *written = start_command_config(s);
+	SCOPED(text_free) char *written = start_command_config(s);
+	SCOPED(text_free)
 	char *named = written ? placeholders_fill(s, written, NULL) : NULL;
 
 	if (named && *named == '/')
@@ -448,6 +435,4 @@ void settings_file_candidates(const struct service *s, struct text_list *out)
 		     k++)
 			text_list_take(out, path_join(m->target, usual_names[k]));
 	}
-	free(named);
-	free(written);
 }

@@ -75,7 +75,7 @@ static void listener_report_no_protocol(struct node_set *set, const struct kafka
 
 static void node_set_check_protocols(struct node_set *set, const struct kafka_node *n)
 {
-	struct text_list names = {0};
+	SCOPED(text_list_release) struct text_list names = {0};
 	enum security_protocol ignored;
 
 	if (!settings_are_whole(n->service, &n->settings))
@@ -86,7 +86,6 @@ static void node_set_check_protocols(struct node_set *set, const struct kafka_no
 			listener_report_no_protocol(set, n, &names, names.items[i]);
 			break; /* the message is about all of them */
 		}
-	text_list_release(&names);
 }
 
 /* ---- the topology ---- */
@@ -328,8 +327,8 @@ static bool report_other_kafka(const struct compose *c, struct diags *d)
 
 void kafka_topology(struct compose *c, struct topology *out, struct diags *d)
 {
-	struct node_set set = {.compose = c, .diags = d};
-	struct diags settled = DIAGS_INIT;
+	SCOPED(node_set_release) struct node_set set = {.compose = c, .diags = d};
+	SCOPED(diags_release) struct diags settled = DIAGS_INIT;
 
 	node_set_read(&set, false);
 	/* A mistake above may well be the reason for there being none. */
@@ -356,6 +355,4 @@ void kafka_topology(struct compose *c, struct topology *out, struct diags *d)
 				? "KAFKA_PROCESS_ROLES is set in none"
 				: "each one is left out");
 	}
-	node_set_release(&set);
-	diags_release(&settled);
 }

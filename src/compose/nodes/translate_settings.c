@@ -104,10 +104,9 @@ void service_put_variable(struct service *s, const char *name, const char *value
 /* NULL: unset or empty. */
 static const char *translation_get(const struct translation *t, const char *key)
 {
-	char *name = setting_variable(t->to->prefix, key);
+	SCOPED(text_free) char *name = setting_variable(t->to->prefix, key);
 	const char *value = service_env(t->service, name, NULL);
 
-	free(name);
 	return value && *value ? value : NULL;
 }
 
@@ -144,7 +143,7 @@ static void translate_cluster_id(struct translation *t)
 	const char *const *lists[] = {t->from->cluster_id, t->to->cluster_id};
 	const struct ynode *at = t->service->at;
 	const char *found = NULL;
-	char *id;
+	SCOPED(text_free) char *id = nullptr;
 
 	for (size_t i = 0; i < ARRAY_LEN(lists); i++)
 		for (const char *const *name = lists[i]; *name && !(found && *found);
@@ -156,7 +155,6 @@ static void translate_cluster_id(struct translation *t)
 			translation_note(t, "cluster id");
 		service_put_variable(t->service, *name, id, at);
 	}
-	free(id);
 }
 
 /* ---- from one prefix to the other ---- */
@@ -185,6 +183,7 @@ static enum variable_rank variable_rank(const struct translation *t, const char 
 static void rename_setting(struct translation *t, const struct env_var *v)
 {
 	bool is_bitnami = t->from == &maker_bitnami;
+	SCOPED(text_free)
 	char *key = setting_key(is_bitnami ? bitnami_present_name(v->key) : v->key);
 
 	if (is_bitnami && t->has_read_file) {
@@ -200,7 +199,6 @@ static void rename_setting(struct translation *t, const struct env_var *v)
 		translation_set_at(t, key, v->value, v->at);
 		translation_note(t, "%s* as %s*", t->from->prefix, t->to->prefix);
 	}
-	free(key);
 }
 
 static void rename_variable(struct translation *t, const struct env_var *v)
@@ -266,7 +264,7 @@ static bool service_hides_file(const struct translation *t, const char *path)
 static void read_mounted_settings(struct translation *t, const char *path,
 				  struct pair_list *out)
 {
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	struct err e = {0};
 
 	t->has_read_file = true;
@@ -274,14 +272,13 @@ static void read_mounted_settings(struct translation *t, const char *path,
 		translation_refuse(t, "%s; write the settings as variables", e.msg);
 	else if (!properties_parse(strbuf_text(&text), out))
 		translation_refuse(t, "%s has too many settings; remove some", path);
-	strbuf_release(&text);
 }
 
 /* A command of the service reads its file on any image. */
 static void find_mounted_settings(struct translation *t, struct pair_list *out)
 {
 	const char *usual = t->from->config_file;
-	struct settings_file file = {0};
+	SCOPED(settings_file_release) struct settings_file file = {0};
 
 	settings_file_find(t->service, &file);
 	if (usual &&
@@ -295,7 +292,6 @@ static void find_mounted_settings(struct translation *t, struct pair_list *out)
 			t,
 			"whether %s or the variables count is up to the image; write all settings as variables",
 			file.path);
-	settings_file_release(&file);
 }
 
 /* The images write a variable into a file as it is. */
@@ -322,8 +318,8 @@ static void derive_listeners(struct translation *t, const char *key, const char 
 {
 	const char *text = translation_get(t, other);
 	const char *controllers = translation_get(t, "controller.listener.names");
-	struct strbuf out = STRBUF_INIT;
-	struct listeners all = {0};
+	SCOPED(strbuf_release) struct strbuf out = STRBUF_INIT;
+	SCOPED(listeners_release) struct listeners all = {0};
 	bool is_list = text && listeners_parse(text, &all);
 
 	for (size_t i = 0; is_list && i < all.len; i++)
@@ -335,8 +331,6 @@ static void derive_listeners(struct translation *t, const char *key, const char 
 				    all.items[i].port);
 	if (out.len)
 		translation_set_default(t, key, strbuf_text(&out), key);
-	listeners_release(&all);
-	strbuf_release(&out);
 }
 
 static void add_listener_defaults(struct translation *t)
@@ -394,14 +388,13 @@ static void refuse_secured_in(struct translation *t, const struct kafka_node *n,
 
 static void refuse_secured(struct translation *t)
 {
-	struct kafka_node n = {0};
+	SCOPED(kafka_node_release) struct kafka_node n = {0};
 
 	if (kafka_node_read(t->service, false, &n, NULL) > 0) {
 		refuse_secured_in(t, &n, "listeners");
 		refuse_secured_in(t, &n, "advertised.listeners");
 		refuse_secured_in(t, &n, "controller.listener.names");
 	}
-	kafka_node_release(&n);
 }
 
 static void refuse_quorum(struct translation *t)
@@ -425,6 +418,7 @@ static void check_confluent_settings(struct translation *t)
 {
 	for (size_t i = 0; i < t->service->n_env; i++) {
 		const struct env_var *v = &t->service->env[i];
+		SCOPED(text_free)
 		char *key = name_matches_any(v->key, logging_variables)
 				    ? NULL
 				    : setting_key(v->key);
@@ -436,7 +430,6 @@ static void check_confluent_settings(struct translation *t)
 				t,
 				"'%.80s' names a class of Confluent; remove the setting",
 				key);
-		free(key);
 	}
 }
 

@@ -45,14 +45,13 @@ static int64_t oauth_jwt_lifetime(const struct oauth_token *t)
 {
 	const char *dot = strchr(t->value, '.');
 	int64_t now = t->age.wall_start_ns / NS_PER_S, expires;
-	struct strbuf claims = STRBUF_INIT;
+	SCOPED(strbuf_wipe) struct strbuf claims = STRBUF_INIT;
 	json_t *o;
 
 	(void)base64_read(dot ? dot + 1 : "", &claims);
 	o = oauth_parse_json(strbuf_text(&claims), claims.len);
 	expires = js_int(o, "exp");
 	json_decref(o);
-	strbuf_wipe(&claims);
 	return expires > now ? expires - now : 0;
 }
 
@@ -109,14 +108,13 @@ static void oauth_add_authorization(struct strbuf *header, const struct oauth_co
 {
 	void (*add)(struct strbuf *, const char *) = c->encodes_header ? http_add_encoded
 								       : strbuf_addstr;
-	struct strbuf login = STRBUF_INIT;
+	SCOPED(strbuf_wipe) struct strbuf login = STRBUF_INIT;
 
 	add(&login, c->client_id);
 	strbuf_addch(&login, ':');
 	add(&login, c->client_secret);
 	strbuf_addstr(header, "Authorization: Basic ");
 	base64_add(header, login.buf, login.len);
-	strbuf_wipe(&login);
 }
 
 /* Only the codes of RFC 6749 are shown: other text may repeat the request. */
@@ -262,7 +260,7 @@ static int oauth_ask_command(char *command, char *dir, struct strbuf *answer,
 static int oauth_fetch(const struct oauth_config *c, char *dir, struct oauth_token *token,
 		       struct err *e)
 {
-	struct strbuf answer = STRBUF_INIT;
+	SCOPED(strbuf_wipe) struct strbuf answer = STRBUF_INIT;
 	int rc;
 
 	oauth_token_release(token);
@@ -280,7 +278,6 @@ static int oauth_fetch(const struct oauth_config *c, char *dir, struct oauth_tok
 			     c->command ? OAUTH_COMMAND_KEY : OAUTH_URL_KEY);
 	if (rc == 0)
 		secret_add(token->value, NULL);
-	strbuf_wipe(&answer);
 	return rc;
 }
 

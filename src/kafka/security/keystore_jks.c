@@ -91,7 +91,7 @@ static bool is_password(const struct keystore_source *s)
 static enum keystore_result decrypt_key(const uint8_t *closed, size_t len,
 					const char *password_text, struct strbuf *out)
 {
-	struct strbuf password = STRBUF_INIT;
+	SCOPED(strbuf_wipe) struct strbuf password = STRBUF_INIT;
 	uint8_t hash[HASH];
 	size_t n = len - HASH - HASH;
 
@@ -103,7 +103,6 @@ static enum keystore_result decrypt_key(const uint8_t *closed, size_t len,
 		strbuf_addch(out, (char)(closed[HASH + i] ^ hash[i % HASH]));
 	}
 	hash_two(&password, strbuf_text(out), out->len, hash);
-	strbuf_wipe(&password);
 	return CRYPTO_memcmp(hash, closed + HASH + n, HASH) == 0
 		       ? KEYSTORE_READ
 		       : KEYSTORE_WRONG_PASSWORD;
@@ -128,7 +127,7 @@ static enum keystore_result open_key(const uint8_t *bytes, size_t len,
 	X509_SIG *closed = d2i_X509_SIG(NULL, &at, (long)len);
 	enum keystore_result result = KEYSTORE_BROKEN;
 	const ASN1_OCTET_STRING *content = NULL;
-	struct strbuf opened = STRBUF_INIT;
+	SCOPED(strbuf_wipe) struct strbuf opened = STRBUF_INIT;
 
 	if (closed)
 		X509_SIG_get0(closed, NULL, &content);
@@ -142,7 +141,6 @@ static enum keystore_result open_key(const uint8_t *bytes, size_t len,
 		result = keystore_add_key(out, jks_decode_key(&opened));
 	else if (result == KEYSTORE_WRONG_PASSWORD)
 		result = keystore_skip_key(out);
-	strbuf_wipe(&opened);
 	X509_SIG_free(closed);
 	return result;
 }

@@ -244,19 +244,18 @@ static int address_advertised_port(const struct address *a)
 static void add_new_servers(struct strbuf *out, const struct topology *t,
 			    const struct ids *only)
 {
-	struct ids all = {0};
+	SCOPED(ids_release) struct ids all = {0};
 
 	address_book_ids(t->addresses, &all);
 	for (size_t i = 0; i < all.len; i++) {
 		int port = 0;
+		SCOPED(text_free)
 		char *host = address_book_get(t->addresses, all.id[i], &port);
 
 		if (host && !topology_advertised_at(t, host, port) &&
 		    (!only || !only->len || ids_has(only, all.id[i])))
 			add_server(out, host, port);
-		free(host);
 	}
-	ids_release(&all);
 }
 
 char *topology_advertised_bootstrap(const struct topology *t, const struct ids *only)

@@ -78,7 +78,7 @@ struct failover_settings failover_settings_from(const struct effective_settings 
 struct failover_settings failover_settings_described(const struct description *d,
 						     const struct topology *t)
 {
-	struct effective_settings all = {0};
+	SCOPED(effective_settings_release) struct effective_settings all = {0};
 	struct failover_settings s;
 
 	if (t)
@@ -86,7 +86,6 @@ struct failover_settings failover_settings_described(const struct description *d
 	effective_settings_add_description(&all, d, false);
 	s = failover_settings_from(&all);
 	s.from = NULL;
-	effective_settings_release(&all);
 	return s;
 }
 

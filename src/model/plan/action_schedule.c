@@ -238,13 +238,11 @@ static void schedule_add_to_selector(const struct action_schedule *s, int32_t id
 static int schedule_run_step(struct action_schedule *s, const struct action_plan *outer,
 			     const char *kind, const char *selector, struct err *e)
 {
+	SCOPED(schedule_step_release)
 	struct action_plan step = schedule_step(outer, kind);
-	int rc;
 
 	params_set(&step.params, "target", selector, 0);
-	rc = schedule_run(s, &step, e);
-	schedule_step_release(&step);
-	return rc;
+	return schedule_run(s, &step, e);
 }
 
 /* ---- crash-loop ---- */
@@ -253,7 +251,7 @@ static int schedule_run_step(struct action_schedule *s, const struct action_plan
 static int crash_loop_step(struct action_schedule *s, const struct action_plan *a,
 			   const struct ids *nodes, bool starts, struct err *e)
 {
-	struct strbuf selector = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf selector = STRBUF_INIT;
 	int rc = 0;
 
 	for (size_t i = 0; rc >= 0 && i < nodes->len; i++) {
@@ -264,7 +262,6 @@ static int crash_loop_step(struct action_schedule *s, const struct action_plan *
 	if (rc >= 0 && selector.len)
 		rc = schedule_run_step(s, a, starts ? "start" : "kill",
 				       strbuf_text(&selector), e);
-	strbuf_release(&selector);
 	return rc < 0 ? -1 : 0;
 }
 
@@ -315,19 +312,17 @@ static int rolling_put_controller_last(const struct action_schedule *s, struct i
 static int rolling_await(const struct action_schedule *s, const struct action_plan *a,
 			 struct awaited_condition c, struct err *e)
 {
-	struct strbuf seen = STRBUF_INIT;
-	int rc = action_text_is(a, "wait", "isr")
-			 ? schedule_await(s, c, action_num(a, "timeout"), &seen, e)
-			 : 0;
+	SCOPED(strbuf_release) struct strbuf seen = STRBUF_INIT;
 
-	strbuf_release(&seen);
-	return rc;
+	return action_text_is(a, "wait", "isr")
+		       ? schedule_await(s, c, action_num(a, "timeout"), &seen, e)
+		       : 0;
 }
 
 static int rolling_restart_one(struct action_schedule *s, const struct action_plan *a,
 			       int32_t id, struct err *e)
 {
-	struct strbuf selector = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf selector = STRBUF_INIT;
 	int rc;
 
 	if (rolling_await(s, a, (struct awaited_condition){.next = &id}, e) < 0)
@@ -337,7 +332,6 @@ static int rolling_restart_one(struct action_schedule *s, const struct action_pl
 	if (rc == 0 && !s->has_failed &&
 	    rolling_await(s, a, (struct awaited_condition){.restarted = &id}, e) < 0)
 		rc = err_wrap(e, "after node %d's restart", id);
-	strbuf_release(&selector);
 	return rc;
 }
 

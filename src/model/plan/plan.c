@@ -257,13 +257,12 @@ bool plan_topic_is_probe(const struct plan *p, const char *name)
 	bool is = false;
 
 	for (size_t i = 0; i < p->n_workloads && !is; i++) {
-		char *own;
+		SCOPED(text_free) char *own = nullptr;
 
 		if (workload_operation(&p->workloads[i]) != OPERATION_ADMIN)
 			continue;
 		own = workload_resource_name(&p->workloads[i]);
 		is = strcmp(own, name) == 0;
-		free(own);
 	}
 	return is;
 }

@@ -264,12 +264,10 @@ bool plan_says_leaving(const struct plan *p, int32_t broker)
 {
 	const struct params *healthy = plan_health(p);
 	const char *text = healthy ? params_text(healthy, "leaving", "") : "";
-	struct ids leaving = {0};
-	bool is = ids_from_text(text, strlen(text), 0, &leaving) &&
-		  ids_has(&leaving, broker);
+	SCOPED(ids_release) struct ids leaving = {0};
 
-	ids_release(&leaving);
-	return is;
+	return ids_from_text(text, strlen(text), 0, &leaving) &&
+	       ids_has(&leaving, broker);
 }
 
 static bool action_is_not_maintenance(const struct action_plan *a)

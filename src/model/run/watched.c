@@ -388,13 +388,12 @@ static bool caught_up_holds(const char *want, const struct watched *then,
 	for (size_t i = 0; now && i < now->n_groups; i++) {
 		const struct watched_group *g = &now->groups[i];
 		int64_t lag = watched_lag(g, then);
-		char *name = watched_shown_name(g->name);
+		SCOPED(text_free) char *name = watched_shown_name(g->name);
 
 		if (lag > 0 &&
 		    (is_all ? watched_group_commits(g) : strcmp(want, g->name) == 0))
 			strbuf_addf(missing, "%sgroup %s is %lld behind",
 				    missing->len ? ", " : "", name, (long long)lag);
-		free(name);
 	}
 	return !missing->len;
 }
@@ -402,14 +401,13 @@ static bool caught_up_holds(const char *want, const struct watched *then,
 bool watched_holds(const char *kind, const char *want, const struct watched *then,
 		   const struct watched *now, struct strbuf *seen)
 {
-	struct strbuf missing = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf missing = STRBUF_INIT;
 	bool holds = strcmp(kind, "traffic") == 0
 			     ? traffic_holds(want, then, now, &missing)
 			     : caught_up_holds(want, then, now, &missing);
 
 	if (seen)
 		strbuf_addstr(seen, strbuf_text(&missing));
-	strbuf_release(&missing);
 	return holds;
 }
 
@@ -429,13 +427,11 @@ bool plan_watches(const struct plan *p)
 static bool workload_uses_group(const struct plan *p, const struct workload_plan *w,
 				const char *name)
 {
+	SCOPED(text_free)
 	char *made = w->kind == WORKLOAD_REQUEST ? workload_resource_name(w)
 						 : workload_transactional_id(p, w);
-	bool is_used = strcmp(made, name) == 0 ||
-		       (w->group && strcmp(w->group, name) == 0);
 
-	free(made);
-	return is_used;
+	return strcmp(made, name) == 0 || (w->group && strcmp(w->group, name) == 0);
 }
 
 bool plan_owns_group(const struct plan *p, const char *name)

@@ -164,13 +164,12 @@ static double machine_slowness(const struct run *run)
 static void note_ignored_sigterm(const struct findings *f, struct node_traits *traits)
 {
 	const struct topology *t = &f->run->header.topology;
-	struct peculiarities all = peculiarities_find(f);
+	SCOPED(peculiarities_release) struct peculiarities all = peculiarities_find(f);
 
 	for (size_t k = 0; k < all.len; k++)
 		for (size_t i = 0; all.at[k].kind == PECULIAR_SIGTERM && i < t->len; i++)
 			traits[i].ignores_sigterm |= ids_has(&all.at[k].nodes,
 							     t->nodes[i].id);
-	peculiarities_release(&all);
 }
 
 static void read_run_settings(struct forecast_check *o)

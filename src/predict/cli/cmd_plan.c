@@ -65,10 +65,10 @@ static void plan_print_forecast(const struct cli *cli, const struct plan *plan,
 	const struct topology *t = compose_topology(c);
 	struct forecast_input in = {.plan = plan, .topology = t};
 	struct strbuf out = STRBUF_INIT;
-	struct compose_settings settings;
+	SCOPED(compose_settings_release) struct compose_settings settings = {};
 	struct plan_progress progress = {.next_ns = PROGRESS_FIRST_NS,
 					 .is_terminal = isatty(STDERR_FILENO)};
-	struct forecast f;
+	SCOPED(forecast_release) struct forecast f = {};
 
 	compose_settings_read(&settings, c, t);
 	plan_set_client(plan, &settings.failover);
@@ -83,13 +83,11 @@ static void plan_print_forecast(const struct cli *cli, const struct plan *plan,
 	else if (!cli->count[OPTION_QUIET])
 		forecast_text(&f, &out);
 	cli_print(&out);
-	forecast_release(&f);
-	compose_settings_release(&settings);
 }
 
 static int plan_scenario(const struct cli *cli, struct err *e)
 {
-	struct opened o;
+	SCOPED(opened_release) struct opened o = {};
 	int rc = check_scenario(&o, cli, cli->args[0], e);
 
 	if (rc == 0 && !o.compose)
@@ -103,7 +101,6 @@ static int plan_scenario(const struct cli *cli, struct err *e)
 			"there is nothing to predict, because the cluster is too small for the scenario; add the missing nodes");
 	if (rc == 0)
 		plan_print_forecast(cli, &o.plan, o.compose);
-	opened_release(&o);
 	return rc;
 }
 

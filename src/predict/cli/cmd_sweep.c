@@ -24,7 +24,7 @@ static struct compose *sweep_open_compose(const struct cli *cli, const char *pat
 {
 	struct replace_plan replace = {0};
 	struct compose_opts opts = {.replace = &replace};
-	struct diags d = {0};
+	SCOPED(diags_release) struct diags d = {0};
 	struct compose *c;
 
 	if (replace_plan_of_option(cli, &replace, e) < 0)
@@ -38,7 +38,6 @@ static struct compose *sweep_open_compose(const struct cli *cli, const char *pat
 		print_replacement(&compose_topology(c)->replacement,
 				  compose_topology(c)->image);
 	}
-	diags_release(&d);
 	replace_plan_release(&replace);
 	return c;
 }

@@ -207,14 +207,11 @@ static void what_if_print(const struct what_if_query *q)
 
 static int what_if_write_plan(const struct restart_advice *advice, struct err *e)
 {
-	struct strbuf plan = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf plan = STRBUF_INIT;
 	struct output_file file = {.path = advice->reassignment_file, .bytes = &plan};
-	int rc;
 
 	reassignment_json(&advice->remedy, &plan);
-	rc = output_files_write(&file, 1, e);
-	strbuf_release(&plan);
-	return rc;
+	return output_files_write(&file, 1, e);
 }
 
 /* Returns the exit code. */

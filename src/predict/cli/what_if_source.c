@@ -37,7 +37,7 @@ static int read_stdin(struct strbuf *out, struct err *e)
 static int what_if_read_file(const char *path, struct cluster_state *out, struct err *e)
 {
 	bool is_stdin = strcmp(path, "-") == 0;
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	int rc = is_stdin ? read_stdin(&text, e)
 			  : file_read(path, TOOL_OUTPUT_MAX, &text, e);
 
@@ -46,7 +46,6 @@ static int what_if_read_file(const char *path, struct cluster_state *out, struct
 		rc = tool_output_read(out, strbuf_text(&text), text.len,
 				      is_stdin ? "standard input" : path, e);
 	}
-	strbuf_release(&text);
 	return rc;
 }
 

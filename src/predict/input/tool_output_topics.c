@@ -205,7 +205,7 @@ static bool configs_are_cut(const char *configs)
 static int tool_topic_configs(struct tool_reader *r, struct described_topic *t,
 			      struct topic_value all)
 {
-	char *configs = xstrndup(all.at, all.len);
+	SCOPED(text_free) char *configs = xstrndup(all.at, all.len);
 	char *mark = strstr(configs, "MarkedForDeletion:");
 	bool is_garbled;
 
@@ -224,7 +224,6 @@ static int tool_topic_configs(struct tool_reader *r, struct described_topic *t,
 			     configs_are_cut(configs);
 	r->promotes_observers = strstr(configs, "Policy\":\"under-min-isr\"") ||
 				strstr(configs, "Policy\":\"under-replicated\"");
-	free(configs);
 	return is_garbled
 		       ? tool_refuse(
 				 r, r->record_line,
@@ -327,7 +326,7 @@ static int tool_add_observers(struct tool_reader *r, const struct topic_values *
 {
 	struct evidence *e = &r->out->evidence;
 	struct observer_replicas *o;
-	struct ids offline = {0};
+	SCOPED(ids_release) struct ids offline = {0};
 	int rc;
 
 	if (!v->of[TOPIC_OBSERVERS].len)
@@ -341,7 +340,6 @@ static int tool_add_observers(struct tool_reader *r, const struct topic_values *
 		rc = tool_ids(r, v->of[TOPIC_OFFLINE], &offline);
 	for (size_t i = 0; i < offline.len; i++)
 		ids_remove(&o->nodes, offline.id[i]);
-	ids_release(&offline);
 	return rc;
 }
 

@@ -97,13 +97,12 @@ static int64_t play_seen_condition(struct simulation *s, const struct until_plan
 static void label_seen_action(struct simulation *s, const struct seen_phase *p,
 			      const struct action_plan *a)
 {
-	struct ids nodes = {0};
+	SCOPED(ids_release) struct ids nodes = {0};
 
 	for (size_t i = 0; i < p->n_actions; i++)
 		if (p->actions[i].plan == a)
 			ids_merge(&nodes, &p->actions[i].nodes);
 	node_labels_set(&s->labels, a->label, &nodes);
-	ids_release(&nodes);
 }
 
 static int64_t seen_time(int64_t begin_ns, int64_t after_ns)
@@ -114,6 +113,7 @@ static int64_t seen_time(int64_t begin_ns, int64_t after_ns)
 static void play_seen_action(struct simulation *s, const struct seen_action *a,
 			     int64_t begin_ns, int64_t end_ns)
 {
+	SCOPED(schedule_step_release)
 	struct action_plan step = a->step ? schedule_step(a->plan, a->step)
 					  : (struct action_plan){0};
 	struct sim_recorded times = {begin_ns + a->at_ns,
@@ -123,7 +123,6 @@ static void play_seen_action(struct simulation *s, const struct seen_action *a,
 
 	sim_replay_action(s, a->step ? &step : a->plan, sim_node_set(s, &a->nodes), times,
 			  end_ns);
-	schedule_step_release(&step);
 }
 
 /* The real rolling restart went on when its replicas were in sync; simulated ones may take longer. */

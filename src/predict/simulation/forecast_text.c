@@ -114,13 +114,13 @@ static void heading_text(const struct forecast *f, const size_t *workloads, size
 	strbuf_addf(out, "\n%-*s %-8s ", PHASE_WIDTH, "phase", "length");
 	for (size_t i = 0; i < n; i++) {
 		const struct workload_plan *w = &f->in.plan->workloads[workloads[i]];
+		SCOPED(text_free)
 		char *title = w->kind == WORKLOAD_PRODUCE
 				      ? xasprintf("%.10s (%s)", w->name,
 						  acks_name(w->acks))
 				      : xasprintf("%.*s", CELL_WIDTH - 1, w->name);
 
 		strbuf_addf(out, "%-*s ", CELL_WIDTH, title);
-		free(title);
 	}
 	strbuf_addf(out, "%-10s %s\n", "controller", "in sync");
 }
@@ -154,11 +154,10 @@ static void phase_text(const struct forecast *f, size_t phase, const size_t *wor
 	layout_pad(out, f->in.plan->phases[phase].name, PHASE_WIDTH);
 	strbuf_addf(out, " %-8s ", length);
 	for (size_t i = 0; i < n; i++) {
-		struct strbuf cell = STRBUF_INIT;
+		SCOPED(strbuf_release) struct strbuf cell = STRBUF_INIT;
 
 		expected_outage_text(&p->workloads[workloads[i]], &cell);
 		strbuf_addf(out, "%-*s ", CELL_WIDTH, strbuf_text(&cell));
-		strbuf_release(&cell);
 	}
 	if (p->no_claim) {
 		strbuf_addstr(out, "no claim   no claim\n");
@@ -180,7 +179,7 @@ static void reasons_text(const struct forecast *f, struct strbuf *out)
 	for (size_t p = 0; p < f->in.plan->n_phases; p++)
 		for (size_t i = 0; i < f->in.plan->n_workloads; i++) {
 			const struct expected_outage *o = &f->phases[p].workloads[i];
-			struct strbuf line = STRBUF_INIT;
+			SCOPED(strbuf_release) struct strbuf line = STRBUF_INIT;
 
 			if (!o->has_claim || o->why == RULE_NONE ||
 			    o->ns.most < 500 * NS_PER_MS || told[o->why] ||
@@ -191,19 +190,18 @@ static void reasons_text(const struct forecast *f, struct strbuf *out)
 			strbuf_addf(&line, "%s: ", rules[o->why].name);
 			rule_sentence(o->why, &line);
 			layout_wrap(out, strbuf_text(&line), 0, 4, FORECAST_WIDTH);
-			strbuf_release(&line);
 		}
 }
 
 static void no_claim_line(const char *who, const char *why, const char *what, int *lines,
 			  struct strbuf *out)
 {
+	SCOPED(text_free)
 	char *line = xasprintf("No claim%s%s: %s%s", *who ? " for " : "", who, why, what);
 
 	if (!(*lines)++)
 		strbuf_addch(out, '\n');
 	layout_wrap(out, line, 0, 2, FORECAST_WIDTH);
-	free(line);
 }
 
 void forecast_unknown_text(const struct forecast *f, struct strbuf *out)
@@ -223,13 +221,12 @@ void forecast_unknown_text(const struct forecast *f, struct strbuf *out)
 		const struct workload_plan *w = &plan->workloads[i];
 		const char *why = forecast_unknown_workload(f, w);
 		const char *removal = forecast_unknown_records(f, w);
-		char *records = xasprintf("the records of %s", w->name);
+		SCOPED(text_free) char *records = xasprintf("the records of %s", w->name);
 
 		if (why)
 			no_claim_line(w->name, why, "", &lines, out);
 		if (removal)
 			no_claim_line(records, removal, "", &lines, out);
-		free(records);
 	}
 	for (size_t i = 0; i < plan->n_programs; i++)
 		no_claim_line(

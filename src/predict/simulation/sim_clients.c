@@ -398,19 +398,18 @@ static int64_t sim_client_timeout_ns(const struct workload_plan *w)
 
 static void sim_find_coordinators(struct simulation *s, struct sim_workload *w)
 {
+	SCOPED(text_free)
 	char *name = w->operation == OPERATION_GROUP ? workload_resource_name(w->plan)
 						     : xstrdup_or_null(w->plan->group);
 
 	w->coordinator_at = name ? sim_coordinator_of(s, OFFSETS_TOPIC, name) : NO_INDEX;
 	if (workload_is_transactional(w->plan)) {
-		char *id = workload_transactional_id(s->plan, w->plan);
+		SCOPED(text_free) char *id = workload_transactional_id(s->plan, w->plan);
 
 		w->transaction.transactions_at = sim_coordinator_of(s, TRANSACTIONS_TOPIC,
 								    id);
 		w->transaction.offsets_at = sim_coordinator_of(s, OFFSETS_TOPIC, id);
-		free(id);
 	}
-	free(name);
 }
 
 static void sim_workload_make(struct simulation *s, struct sim_workload *w,

@@ -313,7 +313,7 @@ static bool sim_play(struct simulation *s, const struct action_plan *a,
 		     const struct sim_chain *outer)
 {
 	const char *selector = action_text(a, "node");
-	struct ids ids = {0};
+	SCOPED(ids_release) struct ids ids = {0};
 	node_set nodes = selector ? sim_select(s, selector, &ids) : 0;
 	bool ok = !selector || ids.len;
 
@@ -330,7 +330,6 @@ static bool sim_play(struct simulation *s, const struct action_plan *a,
 	}
 	if (ok && a->label)
 		node_labels_set(&s->labels, a->label, &ids);
-	ids_release(&ids);
 	return ok;
 }
 

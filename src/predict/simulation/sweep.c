@@ -88,13 +88,12 @@ void sweep_scenario(const struct sweep *s, const struct sweep_fault *f, const ch
 static void sweep_add_topic(struct plan *p, const struct sweep *s)
 {
 	struct topic_plan *t = GROW(p->topics, p->n_topics);
-	char *min_isr = xasprintf("%d", s->min_isr);
+	SCOPED(text_free) char *min_isr = xasprintf("%d", s->min_isr);
 
 	t->name = xstrdup("t");
 	t->partitions = SWEEP_PARTITIONS;
 	t->replication = s->replicas;
 	params_set(&t->config, "min.insync.replicas", min_isr, s->min_isr);
-	free(min_isr);
 }
 
 static void sweep_add_workload(struct plan *p, const char *name, enum acks acks)
@@ -148,13 +147,13 @@ void sweep_make(struct sweep *s, const char *name, const struct topology *t,
 	for (size_t a = 0; a < SWEEP_ACKS; a++)
 		s->cells[a] = xcalloc(sweep_fault_count(), sizeof(*s->cells[a]));
 	for (size_t i = 0; i < sweep_fault_count(); i++) {
-		struct plan plan;
+		SCOPED(plan_release) struct plan plan = {};
 		struct forecast_input in = {.plan = &plan,
 					    .topology = t,
 					    .settings = settings,
 					    .traits = traits,
 					    .draws = SWEEP_DRAWS};
-		struct forecast f;
+		SCOPED(forecast_release) struct forecast f = {};
 
 		sweep_plan(&plan, s, &sweep_faults[i]);
 		forecast_make(&f, &in);
@@ -166,8 +165,6 @@ void sweep_make(struct sweep *s, const char *name, const struct topology *t,
 			c->may_lose = f.records[a].may_lose > 0;
 			c->no_claim = xstrdup_or_null(f.phases[0].no_claim);
 		}
-		forecast_release(&f);
-		plan_release(&plan);
 	}
 }
 
@@ -259,11 +256,10 @@ static void sweep_row(const struct sweep_table *t, const char *title, sweep_cell
 {
 	strbuf_addf(out, "%-*s", FAULT_WIDTH, title);
 	for (size_t i = 0; i < t->n; i++) {
-		struct strbuf text = STRBUF_INIT;
+		SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 
 		cell(&t->clusters[i], acks, fault, &text);
 		strbuf_addf(out, " %-*s", SWEEP_WIDTH, strbuf_text(&text));
-		strbuf_release(&text);
 	}
 	layout_end_line(out);
 }
@@ -273,7 +269,7 @@ static void sweep_inconclusive_text(const struct sweep_table *t, struct strbuf *
 	for (size_t i = 0; i < t->n; i++)
 		for (size_t f = 0; f < sweep_fault_count(); f++) {
 			const struct sweep_result *r = &t->clusters[i].results[f];
-			struct strbuf line = STRBUF_INIT;
+			SCOPED(strbuf_release) struct strbuf line = STRBUF_INIT;
 
 			if (!sweep_shows(t, f) || r->state != SWEEP_INCONCLUSIVE)
 				continue;
@@ -281,7 +277,6 @@ static void sweep_inconclusive_text(const struct sweep_table *t, struct strbuf *
 				    "inconclusive: %s, %s: %s; --run tries it again",
 				    t->clusters[i].name, sweep_faults[f].name, r->why);
 			layout_wrap(out, strbuf_text(&line), 0, 2, FORECAST_WIDTH);
-			strbuf_release(&line);
 		}
 }
 

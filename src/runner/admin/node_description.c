@@ -71,7 +71,7 @@ static bool description_query_metadata(struct description *d, struct node_query 
 bool description_query_topics(struct description *d, struct node_query *a,
 			      struct queried_node *n)
 {
-	struct topic_list all = {0};
+	SCOPED(topic_list_release) struct topic_list all = {0};
 	struct topic_page page = {0};
 	bool answered = true;
 
@@ -97,7 +97,6 @@ bool description_query_topics(struct description *d, struct node_query *a,
 	if (answered)
 		description_set_topics(d, &all);
 	response_release(&describe_topic_partitions_response, &page);
-	topic_list_release(&all);
 	return answered;
 }
 
@@ -228,7 +227,7 @@ void described_node_set_version(struct described_node *to, const struct queried_
 bool described_node_query_configs(struct described_node *to, struct node_query *a,
 				  struct queried_node *n)
 {
-	char *id = xasprintf("%d", to->id);
+	SCOPED(text_free) char *id = xasprintf("%d", to->id);
 	struct config_owner_list read = {0};
 	int rc = node_query_configs(a, n, CONFIGS_OF_BROKER, (const char *[]){id}, 1,
 				    &read);
@@ -238,7 +237,6 @@ bool described_node_query_configs(struct described_node *to, struct node_query *
 						&to->n_configs);
 	to->default_replicas_told = to->configs_told;
 	response_release(&config_owners_response, &read);
-	free(id);
 	return rc == 0;
 }
 

@@ -100,19 +100,19 @@ void advise_on_leaders(struct advice_search *s)
 
 void advise_on_health(struct advice_search *s)
 {
+	SCOPED(ailment_release)
 	struct ailment a = health_failure(s->f, health_limit_ns(&s->x->params));
 
 	if (a.longest)
 		(void)advise((struct fix_case){s, FIX_HEALTH, (int)a.longest->symptom,
 					       .ailment = &a});
-	ailment_release(&a);
 }
 
 bool advise_on_user_data(struct advice_search *s, const struct expect_result *j)
 {
 	struct entry_sum sum = entries_judged_by(s->f, s->x);
 	const char *subject;
-	char *name;
+	SCOPED(text_free) char *name = nullptr;
 
 	/* With a limit of time, `healthy` has failed by an outage. */
 	if (!sum.worst || (expect_is(s->x, EXPECT_OF_HEALTH) && j->limit > 0))
@@ -123,7 +123,6 @@ bool advise_on_user_data(struct advice_search *s, const struct expect_result *j)
 	name = watched_shown_name(subject ? subject : "");
 	(void)advise((struct fix_case){s, FIX_DATA, (int)sum.worst->kind, name,
 				       .entry = sum.worst});
-	free(name);
 	return expect_is(s->x, EXPECT_OF_HEALTH) ||
 	       (uint64_t)j->value == entries_count(s->f, expect_counts(s->x));
 }

@@ -93,6 +93,7 @@ static bool if_unclean_is_on(const struct fix_case *c)
 /* The user's files allow unclean elections, but on nodes that ignore the setting. */
 static bool give_misplaced_unclean(const struct fix_row *row, const struct fix_case *c)
 {
+	SCOPED(peculiarity_release)
 	struct peculiarity p = peculiarity_of_setting(case_findings(c)->run,
 						      SETTING_UNCLEAN_ELECTION);
 	struct next_step step = fix_row_step(row, ADVICE_OF_NODES, NULL,
@@ -106,7 +107,6 @@ static bool give_misplaced_unclean(const struct fix_row *row, const struct fix_c
 		step.cost = message_make(row->cost, NULL);
 		next_steps_add(&c->search->found, step);
 	}
-	peculiarity_release(&p);
 	return is_misplaced;
 }
 
@@ -218,20 +218,16 @@ static struct text_list case_fragile_topics(const struct fix_case *c)
 
 static bool if_topics_are_fragile(const struct fix_case *c)
 {
-	struct text_list fragile = case_fragile_topics(c);
-	bool are = fragile.len > 0;
+	SCOPED(text_list_release) struct text_list fragile = case_fragile_topics(c);
 
-	text_list_release(&fragile);
-	return are;
+	return fragile.len > 0;
 }
 
 static struct message say_fragile(const struct fix_case *c)
 {
-	struct text_list fragile = case_fragile_topics(c);
-	struct message m = MESSAGE(FIX_HEALTH_FRAGILE, message_of_names(&fragile));
+	SCOPED(text_list_release) struct text_list fragile = case_fragile_topics(c);
 
-	text_list_release(&fragile);
-	return m;
+	return MESSAGE(FIX_HEALTH_FRAGILE, message_of_names(&fragile));
 }
 
 static bool if_broker_is_ill(const struct fix_case *c)

@@ -241,14 +241,13 @@ static size_t case_missing_replicas(const struct fix_case *c)
 /* The one that several missing replicas share; or NULL. */
 static const char *case_missing_rack(const struct fix_case *c)
 {
-	struct ids missing = {0};
+	SCOPED(ids_release) struct ids missing = {0};
 	const char *rack;
 
 	for (size_t i = 0; i < c->state->replicas.len; i++)
 		if (!ids_has(&c->state->isr, c->state->replicas.id[i]))
 			ids_add(&missing, c->state->replicas.id[i]);
 	rack = missing.len > 1 ? nodes_rack(case_findings(c), &missing) : NULL;
-	ids_release(&missing);
 	return rack;
 }
 

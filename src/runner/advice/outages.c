@@ -284,7 +284,7 @@ static void advise_on_members(struct advice_search *s, const struct failed_outag
 static const struct workload_plan *advice_hung_producer(const struct advice_search *s,
 							const struct failed_outage *o)
 {
-	struct observations seen = {0};
+	SCOPED(observations_release) struct observations seen = {0};
 	const struct workload_plan *hung = NULL;
 
 	observations_find_faults(&seen, s->f);
@@ -296,7 +296,6 @@ static const struct workload_plan *advice_hung_producer(const struct advice_sear
 		    observation_holds(x, (o->span.from_ns + o->span.to_ns) / 2))
 			hung = w;
 	}
-	observations_release(&seen);
 	return hung;
 }
 

@@ -19,16 +19,13 @@ bool progress_report(const struct progress *p, const char *text)
 
 bool progress_reportf(const struct progress *p, const char *fmt, ...)
 {
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	va_list ap;
-	bool go_on;
 
 	va_start(ap, fmt);
 	strbuf_vaddf(&text, fmt, ap);
 	va_end(ap);
-	go_on = progress_report(p, strbuf_text(&text));
-	strbuf_release(&text);
-	return go_on;
+	return progress_report(p, strbuf_text(&text));
 }
 
 static struct address topology_copy_address(const struct address *a)

@@ -52,7 +52,7 @@ static int read_files(struct engine *en, struct service *s, const char *id,
 	int rc = 0;
 
 	for (size_t i = 0; rc == 0 && !found && i < paths->len; i++) {
-		struct strbuf text = STRBUF_INIT;
+		SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 		struct err why = {0};
 		enum engine_result got = container_read_file(
 			en, id, paths->items[i], SERVICE_FILE_MAX, &text, &why);
@@ -66,7 +66,6 @@ static int read_files(struct engine *en, struct service *s, const char *id,
 			*e = why;
 			rc = -1;
 		}
-		strbuf_release(&text);
 	}
 	return rc;
 }

@@ -75,11 +75,11 @@ char *fence_look_script(int port, const struct text_list *addresses)
 	strbuf_addf(&out, "set +e\nport=%d names='", port);
 	for (size_t i = 0; i < addresses->len; i++) {
 		int its_port;
+		SCOPED(text_free)
 		char *host = outside_address_split(addresses->items[i], &its_port);
 
 		if (host_fits_script(host))
 			strbuf_addf(&out, "%s ", host);
-		free(host);
 	}
 	strbuf_addf(&out, "'\n%s", fence_look_body);
 	return strbuf_detach(&out);
@@ -158,12 +158,12 @@ const char *fence_look_find(const struct fence_look *l, const struct text_list *
 
 	for (size_t i = 0; i < addresses->len; i++) {
 		int port;
+		SCOPED(text_free)
 		char *host = outside_address_split(addresses->items[i], &port);
 
 		if ((strcmp(host, c->to) == 0 || fence_look_resolves(l, host, c->to)) &&
 		    (port == c->port || (!port && !found)))
 			found = addresses->items[i];
-		free(host);
 	}
 	return found;
 }

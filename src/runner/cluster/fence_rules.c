@@ -94,7 +94,7 @@ static const char fence_run_nft[] =
 
 char *fence_script(const struct fence_shape *shape)
 {
-	char *mac = fence_hardware_address(shape->project, 0);
+	SCOPED(text_free) char *mac = fence_hardware_address(shape->project, 0);
 	struct strbuf out = STRBUF_INIT;
 
 	strbuf_addf(&out, "table=%s mac=%s outlasts=%s subnets='", shape->table, mac,
@@ -107,7 +107,6 @@ char *fence_script(const struct fence_shape *shape)
 	}
 	strbuf_addf(&out, "'\n%srules=\"%s\"\n%s", fence_find_bridges, fence_table,
 		    fence_run_nft);
-	free(mac);
 	return strbuf_detach(&out);
 }
 

@@ -49,7 +49,7 @@ char *helper_image_name(void)
 
 static int helper_find_labelled(struct engine *en, char **out, struct err *e)
 {
-	struct image_list list = {0};
+	SCOPED(image_list_release) struct image_list list = {0};
 	const struct image *newest = NULL;
 	int rc = image_list(en, LABEL_HELPER, &list, e);
 
@@ -60,7 +60,6 @@ static int helper_find_labelled(struct engine *en, char **out, struct err *e)
 		*out = xstrdup(newest->id);
 		rc = 1;
 	}
-	image_list_release(&list);
 	return rc;
 }
 
@@ -68,13 +67,11 @@ typedef int helper_find_fn(struct engine *en, char **out, struct err *e);
 
 static int helper_find_by_name(struct engine *en, char **out, struct err *e)
 {
-	struct image image = {0};
-	char *name = helper_image_name();
+	SCOPED(image_release) struct image image = {0};
+	SCOPED(text_free) char *name = helper_image_name();
 	enum engine_result result = image_inspect(en, name, &image, e);
 
 	*out = result == ENGINE_DONE ? xstrdup(name) : NULL;
-	image_release(&image);
-	free(name);
 	return result == ENGINE_FAILED ? -1 : result == ENGINE_DONE;
 }
 

@@ -104,29 +104,26 @@ static void depends_label(const struct service *s, struct pair_list *out)
 		[DEPENDS_STARTED] = "service_started",
 		[DEPENDS_HEALTHY] = "service_healthy",
 		[DEPENDS_COMPLETED] = "service_completed_successfully"};
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 
 	for (size_t i = 0; i < s->n_depends; i++)
 		strbuf_addf(&text, "%s%s:%s:false", i ? "," : "", s->depends[i].service,
 			    words[s->depends[i].kind]);
 	pair_list_set(out, "com.docker.compose.depends_on", strbuf_text(&text));
-	strbuf_release(&text);
 }
 
 /* As Compose lists them: absolute, in the order of merging. */
 static void files_label(const struct compose *c, struct pair_list *out)
 {
-	struct strbuf files = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf files = STRBUF_INIT;
 
 	strbuf_addstr(&files, c->file);
 	for (size_t i = 0; i < c->merged.len; i++) {
-		char *real = realpath(c->merged.items[i], NULL);
+		SCOPED(text_free) char *real = realpath(c->merged.items[i], NULL);
 
 		strbuf_addf(&files, ",%s", real ? real : c->merged.items[i]);
-		free(real);
 	}
 	pair_list_set(out, LABEL_COMPOSE_FILES, strbuf_text(&files));
-	strbuf_release(&files);
 }
 
 void labels_service(const struct label_set *l, const struct service *s,

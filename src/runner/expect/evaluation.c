@@ -206,14 +206,12 @@ static const struct action_finding *find_action(const struct findings *f, size_t
 static struct caveat *failed_caveat(const struct evaluation *j,
 				    const struct action_finding *a, size_t phase)
 {
-	char *why = action_outcome_text(a);
-	struct caveat *d = caveat_new(CODE_ACTION_UNPROVEN,
-				      MESSAGE(ACTION_FAILED_IN, a->kind,
-					      message_phase_name(&j->plan->phases[phase]),
-					      message_recorded(why)));
+	SCOPED(text_free) char *why = action_outcome_text(a);
 
-	free(why);
-	return d;
+	return caveat_new(CODE_ACTION_UNPROVEN,
+			  MESSAGE(ACTION_FAILED_IN, a->kind,
+				  message_phase_name(&j->plan->phases[phase]),
+				  message_recorded(why)));
 }
 
 static struct caveat *action_caveat(const struct evaluation *j, size_t phase,

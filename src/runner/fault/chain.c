@@ -163,22 +163,18 @@ static bool chain_holds(void *arg, const char *kind, const char *want,
 
 static bool chain_is_back(void *arg, int32_t node, struct strbuf *seen)
 {
-	struct view view = {0};
+	SCOPED(view_release) struct view view = {0};
 	struct condition_world w = chain_world(arg, &view);
-	bool is = condition_node_is_back(node, &w, seen);
 
-	view_release(&view);
-	return is;
+	return condition_node_is_back(node, &w, seen);
 }
 
 static bool chain_is_spared(void *arg, int32_t node, struct strbuf *seen)
 {
-	struct view view = {0};
+	SCOPED(view_release) struct view view = {0};
 	struct condition_world w = chain_world(arg, &view);
-	bool is = condition_quorum_spares(node, &w, seen);
 
-	view_release(&view);
-	return is;
+	return condition_quorum_spares(node, &w, seen);
 }
 
 static int chain_is_down(void *arg, int32_t id, struct err *e)

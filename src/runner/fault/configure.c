@@ -187,7 +187,7 @@ static int configure_journal_topics(struct action_ctx *ctx,
 				    const char *value, struct action_result *r,
 				    struct err *e)
 {
-	struct strbuf numbers = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf numbers = STRBUF_INIT;
 	int rc = 0;
 
 	for (size_t i = 0; rc == 0 && i < topics->len; i++) {
@@ -206,7 +206,6 @@ static int configure_journal_topics(struct action_ctx *ctx,
 	if (rc == 0 && topics->len > 1)
 		rc = result_add_undo(r, ctx->journal, UNDO_CONFIGS, NULL,
 				     strbuf_text(&numbers), e);
-	strbuf_release(&numbers);
 	return rc;
 }
 
@@ -396,6 +395,7 @@ static int quota_action(struct action_ctx *ctx, const struct action_plan *a,
 					      ? QUOTA_OF_CONSUMERS
 					      : QUOTA_OF_PRODUCERS,
 			       .timeout_ns = CALL_NS};
+	SCOPED(text_free)
 	char *value = xasprintf("%lld", (long long)action_num(a, "per_second"));
 	int rc;
 
@@ -403,7 +403,6 @@ static int quota_action(struct action_ctx *ctx, const struct action_plan *a,
 	node_lock(UNDO_QUOTA, NO_NODE);
 	rc = configure_change_key(ctx, &s, value, r, text, e);
 	node_unlock(UNDO_QUOTA, NO_NODE);
-	free(value);
 	return rc == 0 && !r->n_numbers
 		       ? err_set(e, CODE_NO_EFFECT, "no effect: %s", strbuf_text(text))
 		       : rc;

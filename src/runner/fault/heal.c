@@ -110,13 +110,12 @@ static void heal_entry_locked(struct healing *h, const struct undo_entry *undo_e
 
 static void heal_all_of(struct healing *h, enum undo undo)
 {
-	struct undo_entries pending;
+	SCOPED(undo_entries_release) struct undo_entries pending = {};
 
 	journal_list(h->journal, undo, JOURNAL_ANY_NODE, &pending);
 	for (size_t i = pending.len; i-- > 0;)
 		if (heal_includes_entry(h, pending.item[i].number))
 			heal_entry_locked(h, &pending.item[i]);
-	undo_entries_release(&pending);
 }
 
 static int heal_finish(struct healing *h, struct err *e)
@@ -133,7 +132,7 @@ static int heal_finish(struct healing *h, struct err *e)
  * later, when the entry is reverted. */
 static void heal_recall_adopted_nodes(struct cluster *c, struct journal *j)
 {
-	struct undo_entries pending;
+	SCOPED(undo_entries_release) struct undo_entries pending = {};
 
 	journal_list(j, UNDO_ADOPTED, JOURNAL_ANY_NODE, &pending);
 	for (size_t i = 0; i < pending.len; i++) {
@@ -142,7 +141,6 @@ static void heal_recall_adopted_nodes(struct cluster *c, struct journal *j)
 
 		(void)cluster_recall(c, pending.item[i].detail, &node, &ignored);
 	}
-	undo_entries_release(&pending);
 }
 
 static int heal_from_to(struct healing *h, int from, int to, size_t *out_undone,
@@ -242,7 +240,7 @@ int heal_with_report(struct cluster *c, struct journal *j, const int64_t *number
 int heal_machine(struct cluster *c, struct journal *j, heal_fn *on_step, void *arg,
 		 struct err *e)
 {
-	struct undo_entries pending;
+	SCOPED(undo_entries_release) struct undo_entries pending = {};
 	int64_t *numbers = NULL;
 	size_t n = 0;
 	int rc = 0;
@@ -255,7 +253,6 @@ int heal_machine(struct cluster *c, struct journal *j, heal_fn *on_step, void *a
 	if (n > 0)
 		rc = heal_these(c, j, numbers, n, on_step, arg, e);
 	free(numbers);
-	undo_entries_release(&pending);
 	return rc;
 }
 
@@ -279,7 +276,7 @@ int heal_due(struct cluster *c, struct journal *j, int64_t wall_ns, struct err *
 
 int64_t heal_next_due(struct journal *j)
 {
-	struct undo_entries pending;
+	SCOPED(undo_entries_release) struct undo_entries pending = {};
 	int64_t next = 0;
 
 	journal_list(j, UNDO_NONE, JOURNAL_ANY_NODE, &pending);
@@ -289,13 +286,12 @@ int64_t heal_next_due(struct journal *j)
 		if (due > 0 && (!next || due < next))
 			next = due;
 	}
-	undo_entries_release(&pending);
 	return next;
 }
 
 int join_network(struct cluster *c, struct journal *j, struct err *e)
 {
-	char *line = NULL;
+	SCOPED(text_free) char *line = NULL;
 	int rc = cluster_plan_join(c, true, &line, e);
 	int64_t number = 0;
 
@@ -305,7 +301,6 @@ int join_network(struct cluster *c, struct journal *j, struct err *e)
 		if (rc == 0)
 			rc = journal_applied(j, number, e);
 	}
-	free(line);
 	return rc;
 }
 
@@ -338,7 +333,7 @@ static bool heal_node_is_down(struct cluster *c, int32_t id)
 /* Time during which a request can still take effect. 0: there is none. */
 static int64_t heal_max_inflight_ns(struct cluster *c, struct journal *j)
 {
-	struct undo_entries pending;
+	SCOPED(undo_entries_release) struct undo_entries pending = {};
 	struct timespec now;
 	int64_t most = 0, since_ns;
 
@@ -354,7 +349,6 @@ static int64_t heal_max_inflight_ns(struct cluster *c, struct journal *j)
 		    !(in->undo == UNDO_START && heal_node_is_down(c, in->node)))
 			most = ns;
 	}
-	undo_entries_release(&pending);
 	return most;
 }
 
@@ -390,7 +384,7 @@ static const struct field heal_fields[] = {
 static int heal_action_clients(struct action_ctx *ctx, struct strbuf *text, struct err *e)
 {
 	const struct client_change all = {.member = ALL_MEMBERS, .want = CLIENT_RUNNING};
-	struct strbuf done = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf done = STRBUF_INIT;
 	int64_t at_ns;
 	int rc = ctx->change_clients
 			 ? ctx->change_clients(ctx->arg, &all, &done, &at_ns, e)
@@ -399,7 +393,6 @@ static int heal_action_clients(struct action_ctx *ctx, struct strbuf *text, stru
 	if (done.len)
 		strbuf_addf(text, "%sclients running again: %s", text->len ? "; " : "",
 			    strbuf_text(&done));
-	strbuf_release(&done);
 	return rc;
 }
 

@@ -72,7 +72,7 @@ static bool journal_file_has_header(const struct strbuf *all)
 static int journal_file_read(struct journal_file *f, journal_line_fn *fn, void *arg,
 			     struct err *e)
 {
-	struct strbuf all = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf all = STRBUF_INIT;
 	int rc = file_read(f->path, MAX_BYTES, &all, e);
 
 	if (rc == 0 && !journal_file_has_header(&all))
@@ -80,7 +80,6 @@ static int journal_file_read(struct journal_file *f, journal_line_fn *fn, void *
 			     f->path);
 	if (rc == 0)
 		journal_file_read_lines(f, &all, fn, arg);
-	strbuf_release(&all);
 	return rc;
 }
 
@@ -88,7 +87,7 @@ static int journal_file_read(struct journal_file *f, journal_line_fn *fn, void *
 
 int journal_file_append(struct journal_file *f, struct err *e, const char *fmt, ...)
 {
-	struct strbuf b = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf b = STRBUF_INIT;
 	size_t from;
 	va_list ap;
 	int rc = 0;
@@ -109,7 +108,6 @@ int journal_file_append(struct journal_file *f, struct err *e, const char *fmt, 
 				    "'%s' may end in an incomplete line, continuing",
 				    f->path);
 	}
-	strbuf_release(&b);
 	return rc;
 }
 
@@ -234,7 +232,7 @@ static int journal_file_load(struct journal_file *f, journal_line_fn *fn, void *
 int journal_file_open(struct journal_file *f, const char *path, journal_line_fn *fn,
 		      void *arg, struct err *e)
 {
-	char *dir = path_dir(path);
+	SCOPED(text_free) char *dir = path_dir(path);
 	int fd = file_make_dirs(dir, e) < 0 ? -1 : lock_file(path, e), rc = -1;
 
 	if (fd >= 0) {
@@ -245,7 +243,6 @@ int journal_file_open(struct journal_file *f, const char *path, journal_line_fn 
 		else
 			journal_file_close(f, false);
 	}
-	free(dir);
 	return rc;
 }
 

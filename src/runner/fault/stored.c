@@ -50,29 +50,26 @@ static char *entry_repair(const struct cluster *c, const struct undo_entry *in)
 
 void stored_warn_orphan(const struct cluster *c, const struct undo_entry *in)
 {
-	char *repair = entry_repair(c, in);
+	SCOPED(text_free) char *repair = entry_repair(c, in);
 
 	if (repair)
 		log_warning(
 			CODE_NOT_HEALED, "heal",
 			"containers were removed before a fault was reverted; if their data still exists, start them again and run: %s",
 			repair);
-	free(repair);
 }
 
 void stored_faults_forget(const struct cluster *c, struct journal *j)
 {
-	struct undo_entries pending;
+	SCOPED(undo_entries_release) struct undo_entries pending = {};
 
 	journal_list(j, UNDO_NONE, JOURNAL_ANY_NODE, &pending);
 	for (size_t i = 0; i < pending.len; i++) {
-		char *repair = entry_repair(c, &pending.item[i]);
+		SCOPED(text_free) char *repair = entry_repair(c, &pending.item[i]);
 
 		if (repair)
 			journal_done(j, pending.item[i].number);
-		free(repair);
 	}
-	undo_entries_release(&pending);
 }
 
 /* They may have ended without a fault, as by a restart of the machine. Reverting reports what does not start. */
@@ -100,7 +97,7 @@ static void stored_faults_list(struct cluster *c, struct journal *j, bool keeps_
 	journal_list(j, UNDO_NONE, JOURNAL_ANY_NODE, out);
 	for (size_t i = 0; i < out->len; i++) {
 		const struct undo_entry *in = &out->item[i];
-		char *repair = entry_repair(c, in);
+		SCOPED(text_free) char *repair = entry_repair(c, in);
 		bool is_orphan = repair && !entry_has_container(c, in);
 
 		if (is_orphan) {
@@ -112,7 +109,6 @@ static void stored_faults_list(struct cluster *c, struct journal *j, bool keeps_
 			out->item[n++] = *in;
 		else
 			free(in->detail);
-		free(repair);
 	}
 	out->len = n;
 }
@@ -124,7 +120,7 @@ static int stored_faults_report(struct cluster *c, struct journal *j,
 	size_t left = 0;
 
 	for (size_t i = 0; i < stored->len; i++) {
-		char *repair;
+		SCOPED(text_free) char *repair = nullptr;
 
 		if (!journal_is_pending(j, stored->item[i].number))
 			continue;
@@ -137,7 +133,6 @@ static int stored_faults_report(struct cluster *c, struct journal *j,
 			"%s is still stored with the project's data; start the project and run: %s",
 			left > 1 ? "beside the above, one more fault" : "a fault",
 			repair);
-		free(repair);
 	}
 	return left ? -1 : 0;
 }
@@ -146,8 +141,7 @@ static int stored_faults_report(struct cluster *c, struct journal *j,
 static int stored_faults_heal(struct cluster *c, struct journal *j, bool keeps_volumes,
 			      heal_fn *on_step, void *arg, struct err *e)
 {
-	struct undo_entries stored;
-	int rc;
+	SCOPED(undo_entries_release) struct undo_entries stored = {};
 
 	stored_faults_list(c, j, keeps_volumes, &stored);
 	if (stored.len) {
@@ -161,9 +155,7 @@ static int stored_faults_heal(struct cluster *c, struct journal *j, bool keeps_v
 		(void)heal(c, j, on_step, arg, NULL,
 			   &(struct err){0}); /* `on_step` gets the errors */
 	}
-	rc = stored_faults_report(c, j, &stored, e);
-	undo_entries_release(&stored);
-	return rc;
+	return stored_faults_report(c, j, &stored, e);
 }
 
 /* The removal kills, and a store such as Redis would lose what it has in memory. Kafka has written all. */

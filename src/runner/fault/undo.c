@@ -110,10 +110,10 @@ int64_t undo_detail_num(const char *detail, const char *key, int64_t fallback)
 		size_t word = strcspn(p, " ");
 
 		if (strncmp(p, key, len) == 0 && p[len] == '=') {
+			SCOPED(text_free)
 			char *text = xstrndup(p + len + 1, word - len - 1);
 
 			(void)str_to_int(text, &value); /* invalid: the fallback */
-			free(text);
 			return value;
 		}
 		p += word;
@@ -195,7 +195,7 @@ int undo_restart_if_exited(struct undo_job *job, struct err *e)
 
 int undo_adopted(struct undo_job *job, struct err *e)
 {
-	struct strbuf did = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf did = STRBUF_INIT;
 	const struct node *node;
 	int32_t id = NO_NODE;
 	int rc = cluster_recall(job->cluster, job->undo_entry->detail, &id, e);
@@ -208,7 +208,6 @@ int undo_adopted(struct undo_job *job, struct err *e)
 				 strbuf_text(&did));
 	if (rc == 0 && !node)
 		undo_append_text(job, "node %d has no container any more", (int)id);
-	strbuf_release(&did);
 	return rc;
 }
 
@@ -246,12 +245,11 @@ int undo_topic(struct undo_job *job, struct err *e)
 
 int undo_join_network(struct undo_job *job, struct err *e)
 {
-	struct strbuf did = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf did = STRBUF_INIT;
 	int rc = cluster_leave_network(job->cluster, job->undo_entry->detail, &did, e);
 
 	if (rc == 0 && did.len)
 		undo_append_text(job, "%s", strbuf_text(&did));
-	strbuf_release(&did);
 	return rc;
 }
 

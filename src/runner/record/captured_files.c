@@ -93,7 +93,7 @@ static int capture_note_read(struct captured_files *files, const char *line, siz
 static int capture_notes_read(struct captured_files *files, const char *dir,
 			      struct err *e)
 {
-	struct mapped text = {0};
+	SCOPED(mapped_release) struct mapped text = {0};
 	const char *line;
 	size_t at = 0, len;
 	int rc = mapped_open_in(&text, dir, CAPTURE_NOTES_FILE, e);
@@ -103,7 +103,6 @@ static int capture_notes_read(struct captured_files *files, const char *dir,
 		if (!mapped_line_is_blank(line, len) &&
 		    capture_note_read(files, line, len, e) < 0)
 			rc = err_wrap(e, "%s:%zu", CAPTURE_NOTES_FILE, number);
-	mapped_release(&text);
 	return rc;
 }
 

@@ -413,11 +413,9 @@ static const struct json_layout header_layout = {sizeof(struct run_header), head
 
 char *header_to_json(const struct run_header *h)
 {
-	char *text = json_layout_text(&header_layout, h, 2);
-	char *line = xasprintf("%s\n", text);
+	SCOPED(text_free) char *text = json_layout_text(&header_layout, h, 2);
 
-	free(text);
-	return line;
+	return xasprintf("%s\n", text);
 }
 
 /* Checked first, because a newer version may use the other members differently. */

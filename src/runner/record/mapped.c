@@ -128,9 +128,7 @@ int mapped_check_zeros(const uint8_t *rows, size_t len, size_t row_bytes, size_t
 
 int mapped_open_in(struct mapped *m, const char *dir, const char *name, struct err *e)
 {
-	char *path = path_join(dir, name);
-	int rc = mapped_open(m, path, e);
+	SCOPED(text_free) char *path = path_join(dir, name);
 
-	free(path);
-	return rc;
+	return mapped_open(m, path, e);
 }

@@ -54,10 +54,10 @@ static void log_merge_take(struct log_merge *m, struct merged_line line)
 /* Takes `file`. */
 static void log_merge_file(struct log_merge *m, char *file, struct merged_line line)
 {
-	char *path = xasprintf("%s/%s", m->run->dir, file);
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(text_free) char *path = xasprintf("%s/%s", m->run->dir, file);
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	struct err unread = {0};
-	struct mapped bytes;
+	SCOPED(mapped_release) struct mapped bytes = {};
 	bool is_open = mapped_open(&bytes, path, &unread) == 0, is_damaged = !is_open;
 	const char *raw;
 
@@ -80,9 +80,6 @@ static void log_merge_file(struct log_merge *m, char *file, struct merged_line l
 	}
 	if (is_damaged)
 		text_list_add(&m->out.damaged, file);
-	mapped_release(&bytes);
-	strbuf_release(&text);
-	free(path);
 	free(file);
 }
 

@@ -37,7 +37,7 @@ bool run_dir_needs(const char *path)
 	static const char *const folders[] = {"load", "settle", "capture", "logs"};
 	const char *name = path_last(path);
 	char *given = path_dir(path), *folder = realpath(given, NULL);
-	char *above = folder ? path_dir(folder) : NULL;
+	SCOPED(text_free) char *above = folder ? path_dir(folder) : NULL;
 	bool is_needed = folder && run_dir_exists(folder) &&
 			 (str_is(name, "run.json") || str_is(name, "kchaos.log") ||
 			  str_ends(name, ".jsonl") || str_ends(name, ".yaml"));
@@ -45,7 +45,6 @@ bool run_dir_needs(const char *path)
 	for (size_t i = 0; folder && i < ARRAY_LEN(folders); i++)
 		is_needed |= str_is(path_last(folder), folders[i]) &&
 			     run_dir_exists(above);
-	free(above);
 	free(folder);
 	free(given);
 	return is_needed;
@@ -246,7 +245,7 @@ static int add_ledger(struct run *run, const char *name, enum ledger_kind kind,
 		      struct err *e)
 {
 	struct ledger l = {.kind = kind, .row_bytes = ledger_row_bytes(kind)};
-	char *path;
+	SCOPED(text_free) char *path = nullptr;
 	int rc;
 
 	if (!ledger_is_readback(kind) &&
@@ -256,25 +255,23 @@ static int add_ledger(struct run *run, const char *name, enum ledger_kind kind,
 	rc = map_rows(&l, path, e);
 	if (rc == 0)
 		*GROW(run->ledgers, run->n_ledgers) = l;
-	free(path);
 	return rc;
 }
 
 static int add_entry(struct run *run, const char *file, struct err *e)
 {
-	char *name = xasprintf("load/%s", file);
+	SCOPED(text_free) char *name = xasprintf("load/%s", file);
 	enum ledger_kind kind;
 	int rc = 0;
 
 	if (ledger_kind_of(name, &kind))
 		rc = add_ledger(run, name, kind, e);
-	free(name);
 	return rc;
 }
 
 static int ledgers_add_load_dir(struct run *run, struct err *e)
 {
-	char *folder = path_join(run->dir, "load");
+	SCOPED(text_free) char *folder = path_join(run->dir, "load");
 	struct dirent **entries = NULL;
 	int n = scandir(folder, &entries, NULL, NULL);
 	int rc = 0;
@@ -287,7 +284,6 @@ static int ledgers_add_load_dir(struct run *run, struct err *e)
 		free(entries[i]);
 	}
 	free(entries);
-	free(folder);
 	return rc;
 }
 
@@ -307,12 +303,11 @@ static int ledger_compare(const void *x, const void *y)
 static int add_settled(struct run *run, const char *name, enum ledger_kind kind,
 		       struct err *e)
 {
-	char *path = path_join(run->dir, name);
+	SCOPED(text_free) char *path = path_join(run->dir, name);
 	int rc = 0;
 
 	if (file_exists(path))
 		rc = add_ledger(run, name, kind, e);
-	free(path);
 	return rc;
 }
 
@@ -334,10 +329,9 @@ static int ledgers_open(struct run *run, struct err *e)
 static void ledgers_close(struct run *run)
 {
 	for (size_t i = 0; i < run->n_ledgers; i++) {
+		SCOPED(mapped_release)
 		struct mapped m = {.map = run->ledgers[i].map,
 				   .len = run->ledgers[i].map_bytes};
-
-		mapped_release(&m);
 	}
 	free(run->ledgers);
 	run->ledgers = NULL;
@@ -400,10 +394,9 @@ static int run_read_lines(struct run *run, const char *name, const struct mapped
 
 	for (size_t number = 1; mapped_json_line(m, &at, &line, &n); number++)
 		if (!mapped_line_is_blank(line, n) && add(run, line, n, e) < 0) {
-			char *path = path_join(run->dir, name);
+			SCOPED(text_free) char *path = path_join(run->dir, name);
 
 			err_wrap(e, "%s:%zu", path, number);
-			free(path);
 			return -1;
 		}
 	return at < m->len;
@@ -449,7 +442,7 @@ static int run_read_events(struct run *run, struct err *e)
 	struct event_samples *s = &run->samples;
 
 	for (size_t i = 0; i < ARRAY_LEN(event_streams); i++)
-		if (mapped_open_in(GROW(s->files, run->dir, event_streams[i], s->n_files),
+		if (mapped_open_in(GROW(s->files, s->n_files), run->dir, event_streams[i],
 				   e) < 0)
 			return -1;
 	event_samples_reserve(s);
@@ -471,12 +464,11 @@ static int run_read_events(struct run *run, struct err *e)
 static int run_read_snapshots(struct run *run, struct err *e)
 {
 	static const char name[] = "snapshots.jsonl";
-	struct mapped m;
+	SCOPED(mapped_release) struct mapped m = {};
 	int rc = mapped_open_in(&m, run->dir, name, e);
 
 	if (rc == 0)
 		rc = run_read_lines(run, name, &m, run_add_snapshot_line, e);
-	mapped_release(&m);
 	return rc;
 }
 
@@ -501,7 +493,7 @@ static bool run_has_readback_rows(const struct run *run)
 /* A run creates the file before run.json, and writes it out before it reads records back. */
 int run_check_events(const struct run *run, struct err *e)
 {
-	char *path = path_join(run->dir, EVENTS_FILE);
+	SCOPED(text_free) char *path = path_join(run->dir, EVENTS_FILE);
 	int rc = 0;
 
 	if (!file_exists(path))
@@ -512,7 +504,6 @@ int run_check_events(const struct run *run, struct err *e)
 			e, CODE_RUN_DAMAGED,
 			"'%s' is cut off: it ends before the verification that settle/ has",
 			path);
-	free(path);
 	return rc;
 }
 

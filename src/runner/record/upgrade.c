@@ -276,12 +276,9 @@ void event_upgrade(struct event *ev)
 /* The first star of `pattern`, or NULL. */
 static char *upgrade_value(const char *pattern, const char *text)
 {
-	struct text_list stars = {0};
-	char *value = pattern_extract(pattern, text, &stars) ? xstrdup(stars.items[0])
-							     : NULL;
+	SCOPED(text_list_release) struct text_list stars = {0};
 
-	text_list_release(&stars);
-	return value;
+	return pattern_extract(pattern, text, &stars) ? xstrdup(stars.items[0]) : NULL;
 }
 
 static void upgrade_left_out(struct topology *t)

@@ -38,11 +38,10 @@ struct text_list folder_list_runs(const char *dir)
 	int n = scandir(dir, &entries, NULL, folder_shorter_first);
 
 	for (int i = 0; i < n; i++) {
-		char *path = path_join(dir, entries[i]->d_name);
+		SCOPED(text_free) char *path = path_join(dir, entries[i]->d_name);
 
 		if (entries[i]->d_name[0] != '.' && run_dir_exists(path))
 			text_list_add(&names, entries[i]->d_name);
-		free(path);
 		free(entries[i]);
 	}
 	free(entries);
@@ -52,18 +51,17 @@ struct text_list folder_list_runs(const char *dir)
 /* One whose state is damaged stays a series, so that opening it names the damage. */
 static enum folder_kind folder_stated_kind(const char *dir)
 {
-	struct series_state state;
+	SCOPED(series_state_release) struct series_state state = {};
 	bool is_read = series_state_load(&state, dir, &(struct err){0}) == 0;
 	enum folder_kind kind = is_read ? state.kind : FOLDER_SERIES;
 
-	series_state_release(&state);
 	return kind;
 }
 
 /* Without a state, a series is known by the runs of its first variant: A1, A2. */
 static enum folder_kind folder_kind_by_runs(const char *dir)
 {
-	struct text_list runs = folder_list_runs(dir);
+	SCOPED(text_list_release) struct text_list runs = folder_list_runs(dir);
 	enum folder_kind kind = runs.len ? FOLDER_RUNS : FOLDER_OTHER;
 	int64_t round;
 
@@ -71,7 +69,6 @@ static enum folder_kind folder_kind_by_runs(const char *dir)
 		if (runs.items[i][0] == 'A' && str_to_int(runs.items[i] + 1, &round) &&
 		    round > 0)
 			kind = FOLDER_SERIES;
-	text_list_release(&runs);
 	return kind;
 }
 
@@ -90,8 +87,8 @@ enum folder_kind folder_kind_of(const char *dir)
 static int folder_offer_runs(const char *dir, const char *what,
 			     const struct text_list *runs, struct err *e)
 {
-	struct strbuf names = STRBUF_INIT;
-	char *first = path_join(dir, runs->items[0]);
+	SCOPED(strbuf_release) struct strbuf names = STRBUF_INIT;
+	SCOPED(text_free) char *first = path_join(dir, runs->items[0]);
 	size_t shown = 0;
 
 	for (; shown < runs->len && names.len < FOLDER_NAMES_BYTES; shown++)
@@ -102,8 +99,6 @@ static int folder_offer_runs(const char *dir, const char *what,
 		e, CODE_NOT_A_RUN,
 		"'%s' is a %s, and this takes a single run: choose from %s, as in '%s'",
 		dir, what, strbuf_text(&names), first);
-	strbuf_release(&names);
-	free(first);
 	return -1;
 }
 

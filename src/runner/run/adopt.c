@@ -67,7 +67,7 @@ static int adopt_check_name(struct running_scenario *r, const struct created_res
 static int adopt_write_undo(struct running_scenario *r, struct err *e)
 {
 	const struct cluster_ops *ops = r->cluster->ops;
-	struct created_resources made = {0};
+	SCOPED(created_resources_release) struct created_resources made = {0};
 	bool has_offsets = true;
 	int rc = 0;
 
@@ -87,7 +87,6 @@ static int adopt_write_undo(struct running_scenario *r, struct err *e)
 			rc = -1;
 	if (!has_offsets)
 		running_note(r, FACT_PLAIN(OFFSETS_TOPIC_CREATED));
-	created_resources_release(&made);
 	return rc;
 }
 

@@ -58,7 +58,7 @@ static void cold_start_give_up(struct running_scenario *r, const struct node *n)
 
 static bool cold_start_has_worked(struct running_scenario *r, const struct node *n)
 {
-	struct live_traffic t = parts_traffic(r);
+	SCOPED(live_traffic_release) struct live_traffic t = parts_traffic(r);
 	bool has = false;
 
 	for (size_t i = 0; i < t.n_clients; i++) {
@@ -67,7 +67,6 @@ static bool cold_start_has_worked(struct running_scenario *r, const struct node 
 		has |= c->service && strcmp(c->service, n->name) == 0 &&
 		       (c->acknowledged_ns != NEVER || c->fetched_ns != NEVER);
 	}
-	live_traffic_release(&t);
 	return has;
 }
 
@@ -151,14 +150,13 @@ void running_restart_services(struct running_scenario *r, bool is_loaded)
 void running_quote_cold_starts(struct running_scenario *r)
 {
 	for (size_t i = 0; r->cold_starts && i < r->topology->n_aux_services; i++) {
-		char *line;
+		SCOPED(text_free) char *line = nullptr;
 
 		if (!r->cold_starts[i].held_log)
 			continue;
 		line = service_end_line(r->cold_starts[i].held_log, &(bool){false});
 		running_announce(
 			r, FACT(COLD_START_LOG, r->topology->aux_services[i].name, line));
-		free(line);
 	}
 }
 
@@ -192,7 +190,7 @@ bool running_awaits_port(const struct running_scenario *r)
 	const char *url = plan_first_url(r->plan);
 	struct http_target to;
 	const struct node *n;
-	char *origin;
+	SCOPED(text_free) char *origin = nullptr;
 	bool listens;
 
 	if (!url || http_target_parse(url, &to))
@@ -202,6 +200,5 @@ bool running_awaits_port(const struct running_scenario *r)
 		return false;
 	origin = request_origin(r->topology, url);
 	listens = origin && request_origin_listens(origin);
-	free(origin);
 	return !listens;
 }

@@ -56,7 +56,7 @@ static void overload_end_run(struct running_scenario *r, const char *what)
 int running_await_settling(struct running_scenario *r, struct err *e)
 {
 	enum settling_state state = SETTLING;
-	struct settling s;
+	SCOPED(settling_release) struct settling s = {};
 	int rc = 0;
 
 	running_stage(r, "waiting for the latency of the load to become stable");
@@ -71,27 +71,26 @@ int running_await_settling(struct running_scenario *r, struct err *e)
 		state = settling_update(&s, r->workloads, clock_now(&r->clock));
 	}
 	if (rc == 0 && state == OVERLOADED && plan_is_baseline(r->plan, NO_PHASE)) {
+		SCOPED(text_free)
 		char *what = xasprintf("responses to '%s' took up to %s",
 				       r->plan->workloads[s.worst].name,
 				       DURATION_TEXT(s.waited_ns));
 
 		overload_end_run(r, what);
-		free(what);
 	} else if (rc == 0 && state != SETTLED) {
+		SCOPED(text_free)
 		char *seconds = xasprintf("%.0f",
 					  ns_to_s(clock_now(&r->clock) - s.begin_ns));
 
 		running_note(r, FACT(LATENCY_UNSTABLE, seconds));
-		free(seconds);
 	}
-	settling_release(&s);
 	return rc;
 }
 
 void running_check_served(struct running_scenario *r, int phase)
 {
 	struct err e = {0};
-	char *what;
+	SCOPED(text_free) char *what = nullptr;
 
 	if (!plan_is_baseline(r->plan, phase))
 		return;
@@ -101,5 +100,4 @@ void running_check_served(struct running_scenario *r, int phase)
 		log_debug("run", "phase %d has no interim verdict: %s", phase, e.msg);
 	if (what)
 		overload_end_run(r, what);
-	free(what);
 }

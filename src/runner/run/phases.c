@@ -192,12 +192,11 @@ static void phase_record_begin(struct running_scenario *r, int phase)
 /* Takes `why`. */
 static void phase_record_end(struct running_scenario *r, int phase, struct fact why)
 {
-	struct event ev = EVENT(PHASE, clock_now(&r->clock));
+	SCOPED(event_release) struct event ev = EVENT(PHASE, clock_now(&r->clock));
 
 	ev.phase = phase;
 	event_set_fact(&ev, why);
 	running_event(r, &ev);
-	event_release(&ev);
 }
 
 /* Actions run one after the other, so a slow one delays the next. */

@@ -39,6 +39,7 @@ static void running_release(struct running_scenario *r)
 int run_scenario(struct plan *plan, struct cluster *cluster, const struct run_opts *opts,
 		 bool *out_recorded, struct err *e)
 {
+	SCOPED(running_release)
 	struct running_scenario r = {.plan = plan,
 				     .opts = opts,
 				     .cluster = cluster,
@@ -87,6 +88,5 @@ int run_scenario(struct plan *plan, struct cluster *cluster, const struct run_op
 		*e = (struct err){0};
 		rc = 0;
 	}
-	running_release(&r);
 	return rc;
 }

@@ -35,7 +35,7 @@ int running_start_watch(struct running_scenario *r, struct err *e)
 static int brokers_default_partitions(struct running_scenario *r)
 {
 	const struct topology *t = r->topology;
-	struct params all = {0};
+	SCOPED(params_release) struct params all = {0};
 	const struct param *set;
 	int64_t n = 0;
 
@@ -45,7 +45,6 @@ static int brokers_default_partitions(struct running_scenario *r)
 	set = params_get(&all, "num.partitions");
 	if (!set || set->num == REPORTED_DEFAULT || !str_to_int(set->text, &n))
 		n = 0;
-	params_release(&all);
 	return n > 0 && n <= INT32_MAX ? (int)n : 0;
 }
 
@@ -53,6 +52,7 @@ static int program_topic_create(struct running_scenario *r, const char *name,
 				struct err *e)
 {
 	const struct plan *plan = r->plan;
+	SCOPED(text_free)
 	char *renamed = xasprintf("%s%s", plan->prefix ? plan->prefix : "", name);
 	const struct topic_plan *like = plan_topic(plan, renamed);
 	struct topic_plan t = admin_usual_topic(r->cluster);
@@ -79,7 +79,6 @@ static int program_topic_create(struct running_scenario *r, const char *name,
 			      name, t.partitions, t.partitions == 1 ? "" : "s");
 	if (!like)
 		params_release(&t.config);
-	free(renamed);
 	return rc;
 }
 
@@ -116,7 +115,7 @@ static int watched_refuse_name(const struct watched_name *n, const struct watche
 {
 	size_t len = !w ? 0 : n->is_group ? w->n_groups : w->n_topics;
 	const char *kind = n->is_group ? "group" : "topic";
-	struct strbuf seen = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf seen = STRBUF_INIT;
 
 	for (size_t i = 0; i < len && i < NAMES_LISTED; i++) {
 		strbuf_addstr(&seen, i ? ", " : "; watched are: ");
@@ -129,7 +128,6 @@ static int watched_refuse_name(const struct watched_name *n, const struct watche
 		"the scenario names %s '%s', but the cluster has no such %s after %.0f s%s%s; correct the name, or let the application use it before the first phase",
 		kind, n->name, kind, ns_to_s(APPEAR_NS), strbuf_text(&seen),
 		len > NAMES_LISTED ? ", ..." : "");
-	strbuf_release(&seen);
 	return -1;
 }
 
@@ -163,14 +161,13 @@ int running_await_watched(struct running_scenario *r, struct err *e)
 /* Kafka Streams and Connect commit more rarely than NO_COMMIT_NS, and fetch only while they process. */
 static bool group_works_without_commits(struct running_scenario *r, const char *group)
 {
-	struct live_traffic t = parts_traffic(r);
+	SCOPED(live_traffic_release) struct live_traffic t = parts_traffic(r);
 	bool is = false;
 
 	for (size_t i = 0; i < t.n_clients; i++)
 		is |= client_commit_ns(t.clients[i].client_id) > AUTO_COMMIT_NS &&
 		      text_list_has(&t.clients[i].groups, group) &&
 		      t.clients[i].fetched_ns > clock_now(&r->clock) - 2 * NS_PER_S;
-	live_traffic_release(&t);
 	return is;
 }
 

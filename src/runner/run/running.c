@@ -80,29 +80,26 @@ void running_event(struct running_scenario *r, const struct event *ev)
 
 void running_milestone(struct running_scenario *r, const char *text)
 {
-	struct event ev = EVENT(RUN, clock_now(&r->clock));
+	SCOPED(event_release) struct event ev = EVENT(RUN, clock_now(&r->clock));
 
 	ev.text = xstrdup(text);
 	running_event(r, &ev);
-	event_release(&ev);
 }
 
 void running_note(struct running_scenario *r, struct fact fact)
 {
-	struct event ev = EVENT(NOTE, clock_now(&r->clock));
+	SCOPED(event_release) struct event ev = EVENT(NOTE, clock_now(&r->clock));
 
 	event_set_fact(&ev, fact);
 	running_event(r, &ev);
-	event_release(&ev);
 }
 
 void running_announce(struct running_scenario *r, struct fact fact)
 {
-	char *text = fact_sentence(&fact, LANG_EN);
+	SCOPED(text_free) char *text = fact_sentence(&fact, LANG_EN);
 
 	running_stage(r, "%s", text);
 	running_note(r, fact);
-	free(text);
 }
 
 void running_log_heal(void *arg, UNUSED int32_t node, bool is_error, const char *text)
@@ -183,7 +180,7 @@ static void running_write_queued_events(struct running_scenario *r)
 {
 	const struct action_teller teller = {r->plan, r->topology, running_log_action, r};
 	int64_t now_ns = clock_now(&r->clock);
-	struct timeline t = event_queue_take(&r->queue);
+	SCOPED(timeline_release) struct timeline t = event_queue_take(&r->queue);
 
 	for (size_t i = 0; i < t.len; i++) {
 		running_event(r, &t.at[i]);
@@ -191,7 +188,6 @@ static void running_write_queued_events(struct running_scenario *r)
 			action_progress_add(&r->actions, &teller, &t.at[i]);
 	}
 	action_progress_wait(&r->actions, &teller, now_ns);
-	timeline_release(&t);
 }
 
 /* ---- the live display ---- */
@@ -307,14 +303,13 @@ static void running_check_hosts(struct running_scenario *r)
 
 static void running_show_programs_to_fence(const struct running_scenario *r)
 {
-	struct ids sessions = {0};
+	SCOPED(ids_release) struct ids sessions = {0};
 
 	for (size_t i = 0; r->fence && r->load && i < r->plan->n_programs; i++)
 		ids_add(&sessions,
 			load_program_session(r->load, r->plan->programs[i].name));
 	ids_remove(&sessions, 0);
 	fence_set_programs(r->fence, &sessions);
-	ids_release(&sessions);
 }
 
 /* If the project or Docker is gone, so is the fence, and that is the better message. */
@@ -465,12 +460,11 @@ struct condition_world running_world(struct running_scenario *r, struct view *ou
 struct watched *running_watched(void *arg)
 {
 	const struct running_scenario *r = arg;
-	struct view view;
+	SCOPED(view_release) struct view view = {};
 	struct watched *w;
 
 	observer_view(r->observer, &view);
 	w = view.watched;
 	view.watched = NULL;
-	view_release(&view);
 	return w;
 }

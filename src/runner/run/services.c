@@ -156,6 +156,7 @@ static char *service_describe_end(const struct service_watch *w, const struct no
 	struct strbuf log = STRBUF_INIT, out = STRBUF_INIT;
 	struct err unread = {0};
 	int rc = cluster_log_tail(w->cluster, n, SERVICE_LOG_LINES, &log, &unread);
+	SCOPED(text_free)
 	char *masked = secret_mask_output(strbuf_text(&log)); /* before it is cut */
 	const char *line = log_last_message(masked);
 	const char *missed = is_aux_service(n->id) ? log_missing_server(masked) : NULL;
@@ -188,7 +189,6 @@ static char *service_describe_end(const struct service_watch *w, const struct no
 	else
 		strbuf_addstr(&out,
 			      rc < 0 ? "its log cannot be read" : "its log is empty");
-	free(masked);
 	strbuf_release(&log);
 	return strbuf_detach(&out);
 }
@@ -209,7 +209,7 @@ static int service_check_end(struct service_watch *w, const struct node *n, bool
 	const struct workload_plan *own = plan_service(w->plan, n->name);
 	bool may_finish = !workload || (own && own->is_finite);
 	struct node_state s;
-	char *end;
+	SCOPED(text_free) char *end = nullptr;
 
 	/* In an adopted project, it may have been stopped long ago. */
 	if (!workload && (ids_has(&w->warned, n->id) || cluster_is_adopted(w->cluster)))
@@ -228,7 +228,6 @@ static int service_check_end(struct service_watch *w, const struct node *n, bool
 			    "continuing without service '%s', which %s", n->name, end);
 		ids_add(&w->warned, n->id);
 	}
-	free(end);
 	return workload ? -1 : 0;
 }
 
@@ -249,7 +248,7 @@ int service_watch_check_nodes(const struct service_watch *w, struct err *e)
 	for (size_t i = 0; !topology_is_external(t) && i < t->len; i++) {
 		const struct node *n = &t->nodes[i];
 		struct node_state s;
-		char *end;
+		SCOPED(text_free) char *end = nullptr;
 
 		if (cluster_is_absent(w->cluster, n) ||
 		    !service_has_ended(w, n, false, &s))
@@ -257,7 +256,6 @@ int service_watch_check_nodes(const struct service_watch *w, struct err *e)
 		end = service_describe_end(w, n, &s);
 		(void)err_set(e, CODE_NODE_ENDED, "before the first phase, %s %s",
 			      node_title(n).text, end);
-		free(end);
 		return -1;
 	}
 	return 0;
@@ -270,7 +268,7 @@ void service_watch_add_restarts(const struct service_watch *w, struct err *e)
 	for (size_t i = 0; (n = topology_each(cluster_topology(w->cluster), i)); i++) {
 		struct err ignored = {0};
 		struct node_state s;
-		char *end;
+		SCOPED(text_free) char *end = nullptr;
 
 		if (n->left_out ||
 		    (is_aux_service(n->id) && !service_first_workload(w, n)) ||
@@ -278,7 +276,6 @@ void service_watch_add_restarts(const struct service_watch *w, struct err *e)
 			continue;
 		end = service_describe_end(w, n, &s);
 		(void)err_wrap(e, "'%s' %s; then", n->name, end);
-		free(end);
 		return;
 	}
 }

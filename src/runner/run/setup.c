@@ -28,20 +28,18 @@
 /* Included files are compose-2.yaml and so on. */
 static int copy_compose(struct running_scenario *r, struct err *e)
 {
-	struct text_list files = {0};
+	SCOPED(text_list_release) struct text_list files = {0};
 	int rc = 0;
 
 	cluster_files(r->cluster, &files);
 	for (size_t i = 0; rc == 0 && i < files.len; i++) {
-		char *text = compose_public_text(files.items[i], e);
+		SCOPED(text_free) char *text = compose_public_text(files.items[i], e);
+		SCOPED(text_free)
 		char *name = i ? xasprintf("compose-%zu.yaml", i + 1)
 			       : xstrdup("compose.yaml");
 
 		rc = text ? record_file(r->record, name, text, strlen(text), e) : -1;
-		free(name);
-		free(text);
 	}
-	text_list_release(&files);
 	return rc;
 }
 
@@ -321,7 +319,7 @@ struct fact group_remark(const struct topology *t, const struct view *view,
 /* Consumer groups that do not survive the failure of a single broker. */
 static void setup_remark_groups(struct running_scenario *r)
 {
-	struct view view;
+	SCOPED(view_release) struct view view = {};
 
 	observer_view(r->observer, &view);
 	for (size_t i = 0; i < r->plan->n_workloads; i++) {
@@ -332,7 +330,6 @@ static void setup_remark_groups(struct running_scenario *r)
 		if (remark.id)
 			running_announce(r, remark);
 	}
-	view_release(&view);
 }
 
 /* Kafka's placement may pass over a broker if racks differ in size. */
@@ -340,7 +337,7 @@ static void setup_remark_leaders(struct running_scenario *r)
 {
 	const struct topology *t = r->topology;
 	const struct topic_plan *topic = r->plan->topics;
-	struct ids leaders = {0};
+	SCOPED(ids_release) struct ids leaders = {0};
 	struct view view;
 
 	if (!topology_is_external(t) || r->plan->n_topics != 1 || topic->placement ||
@@ -352,7 +349,6 @@ static void setup_remark_leaders(struct running_scenario *r)
 	for (size_t i = 0; leaders.len && i < t->len; i++)
 		if (t->nodes[i].roles & ROLE_BROKER && !ids_has(&leaders, t->nodes[i].id))
 			running_announce(r, FACT(LEADS_NOTHING, t->nodes[i].name));
-	ids_release(&leaders);
 	view_release(&view);
 }
 

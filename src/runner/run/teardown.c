@@ -163,7 +163,7 @@ static char *teardown_wait_for_hosts(struct running_scenario *r)
 static void teardown_await_hosts(struct running_scenario *r)
 {
 	struct err ignored = {0}; /* logged, and again when all faults are reverted */
-	char *missing;
+	SCOPED(text_free) char *missing = nullptr;
 
 	if (!r->engine)
 		return;
@@ -174,7 +174,6 @@ static void teardown_await_hosts(struct running_scenario *r)
 	if (missing)
 		running_note(r, FACT(HOSTS_SILENT, missing, DURATION_TEXT(HOSTS_NS),
 				     r->topology->project));
-	free(missing);
 }
 
 /* Does not wait for replicas on hosts that do not respond. */
@@ -198,7 +197,7 @@ static int wait_for_replicas(struct running_scenario *r, bool is_healed, struct 
 static void start_clients(struct running_scenario *r)
 {
 	const struct client_change all = {.member = ALL_MEMBERS, .want = CLIENT_RUNNING};
-	struct strbuf done = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf done = STRBUF_INIT;
 	struct err why = {0};
 	int64_t at_ns;
 
@@ -206,7 +205,6 @@ static void start_clients(struct running_scenario *r)
 		log_warning(CODE_NOT_HEALED, "heal", "%s", why.msg);
 	if (done.len)
 		running_stage(r, "heal: clients running again: %s", strbuf_text(&done));
-	strbuf_release(&done);
 }
 
 /* Asks Docker, because the event of a start that has just been made may be outstanding. */
@@ -356,12 +354,11 @@ static int teardown_own_cluster(struct running_scenario *r, bool has_failed,
 
 static void teardown_record_end(struct running_scenario *r)
 {
-	struct event ev = EVENT(RUN, clock_now(&r->clock));
+	SCOPED(event_release) struct event ev = EVENT(RUN, clock_now(&r->clock));
 
 	ev.text = xstrdup("end");
 	stream_list_others(r->events, &ev);
 	running_event(r, &ev);
-	event_release(&ev);
 }
 
 static int close_record(struct running_scenario *r, struct err *e)

@@ -108,7 +108,7 @@ static void step_thread(void *arg)
 /* The standard output is not quoted: it may have a token that is no value yet. */
 static int step_report_failure(const struct step_task *t, struct err *e)
 {
-	struct strbuf tail = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf tail = STRBUF_INIT;
 
 	if (t->rc < 0)
 		return err_set(
@@ -121,7 +121,6 @@ static int step_report_failure(const struct step_task *t, struct err *e)
 		      "it ended with exit code %d: %s; correct the command", t->exit_code,
 		      tail.len ? strbuf_text(&tail)
 			       : "its standard error is empty ('>&2' shows its output)");
-	strbuf_release(&tail);
 	return -1;
 }
 
@@ -156,7 +155,7 @@ static int step_run(struct running_scenario *r, size_t index, struct pair_list *
 
 int running_user_setup(struct running_scenario *r, struct err *e)
 {
-	struct pair_list values = {0};
+	SCOPED(pair_list_release) struct pair_list values = {0};
 	int rc = 0;
 
 	if (!r->plan->n_setup)
@@ -175,6 +174,5 @@ int running_user_setup(struct running_scenario *r, struct err *e)
 	}
 	if (rc == 0)
 		load_end_setup(r->load, &values);
-	pair_list_release(&values);
 	return rc;
 }

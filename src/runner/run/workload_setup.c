@@ -78,20 +78,17 @@ static int existing_describe(struct running_scenario *r, size_t index, struct er
 {
 	struct topic_plan *t = &r->plan->topics[index];
 	const struct described_topic *found = NULL;
-	struct description d = {0};
-	int rc;
+	SCOPED(description_release) struct description d = {0};
 
 	cluster_read_description(r->cluster, REPORTED_NS, &d);
 	for (size_t i = 0; i < d.n_topics; i++)
 		if (strcmp(d.topics[i].name, t->name) == 0)
 			found = &d.topics[i];
-	rc = found && found->n_partitions && found->configs_told
-		     ? existing_read(r, t, found, e)
-		     : err_set(e, CODE_EXISTING_TOPIC,
-			       "no broker reports the partitions and settings of topic '%s': check that the user may describe it",
-			       t->name);
-	description_release(&d);
-	return rc;
+	return found && found->n_partitions && found->configs_told
+		       ? existing_read(r, t, found, e)
+		       : err_set(e, CODE_EXISTING_TOPIC,
+				 "no broker reports the partitions and settings of topic '%s': check that the user may describe it",
+				 t->name);
 }
 
 /* The highest partition that the scenario requires of the workload's topic. */
@@ -190,7 +187,7 @@ static int bootstrap_select(struct running_scenario *r, const struct workload_pl
 {
 	struct selector s = {0};
 	struct selector_place place;
-	struct strbuf seen = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf seen = STRBUF_INIT;
 	struct view view;
 	struct rng rng;
 	struct selector_world world = {.topology = r->topology,
@@ -208,7 +205,6 @@ static int bootstrap_select(struct running_scenario *r, const struct workload_pl
 	observer_view(r->observer, &view);
 	rc = selector_resolve(&s, &world, out, &seen, e);
 	view_release(&view);
-	strbuf_release(&seen);
 	selector_release(&s);
 	return rc;
 }

@@ -31,7 +31,7 @@ void random_fault_release(struct random_fault *s)
 static bool random_fault_check_keys(struct build *b, const struct ynode *item)
 {
 	const struct yentry *action = action_entry(item);
-	struct strbuf hint = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf hint = STRBUF_INIT;
 	bool ok = true;
 
 	if (!action)
@@ -46,19 +46,17 @@ static bool random_fault_check_keys(struct build *b, const struct ynode *item)
 					  sizeof(*random_fault_fields), &hint));
 		ok = false;
 	}
-	strbuf_release(&hint);
 	return ok && action;
 }
 
 static void read_weight(struct build *b, const struct ynode *value,
 			struct random_fault *out)
 {
-	struct params p = {0};
+	SCOPED(params_release) struct params p = {0};
 
 	if (read_shorthand(b, value, random_fault_fields, random_fault_bounds, "weight",
 			   &p))
 		out->weight = params_num(&p, "weight", 1);
-	params_release(&p);
 }
 
 const struct ynode *read_random_fault(struct build *b, const struct ynode *item,
@@ -84,18 +82,17 @@ const struct ynode *read_random_fault(struct build *b, const struct ynode *item,
 static void set_nested(struct params *p, const char *field, const char *key,
 		       const char *text, int64_t num)
 {
-	char *name = xasprintf("%s:%s", field, key);
+	SCOPED(text_free) char *name = xasprintf("%s:%s", field, key);
 
 	params_set(p, name, text, num);
-	free(name);
 }
 
 /* `config: {min.insync.replicas: 1}` becomes "config:min.insync.replicas". */
 static void action_read_config(struct build *b, const struct ynode *map,
 			       const struct action_row *row, struct action_plan *a)
 {
-	char *what = xasprintf("action '%s'", row->type.name);
-	struct params config = {0};
+	SCOPED(text_free) char *what = xasprintf("action '%s'", row->type.name);
+	SCOPED(params_release) struct params config = {0};
 
 	read_kafka_config(b, map, what, &config);
 	for (size_t i = 0; i < config.len; i++)
@@ -104,8 +101,6 @@ static void action_read_config(struct build *b, const struct ynode *map,
 	if (ynode_is_map(map) && map->len == 0)
 		diags_report(b->diags, CODE_ACTION_VALUE, map,
 			     "'config' is empty: nothing would change");
-	params_release(&config);
-	free(what);
 }
 
 /* `until: {isr: full}` becomes "until:isr" and "until:timeout". */
@@ -151,7 +146,7 @@ static void action_check_workload(struct build *b, const struct ynode *at,
 {
 	const struct plan *p = b->plan;
 	const struct workload_plan *w = plan_workload(p, name);
-	struct strbuf hint = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf hint = STRBUF_INIT;
 
 	if (!w)
 		diags_report(b->diags, CODE_NAME_UNKNOWN, at,
@@ -165,7 +160,6 @@ static void action_check_workload(struct build *b, const struct ynode *at,
 		diags_report(b->diags, CODE_WORKLOAD_UNFIT, at,
 			     "workload '%s' has no rate: it writes as fast as it can",
 			     name);
-	strbuf_release(&hint);
 }
 
 static const struct ynode *action_field_value(const struct keyed_item *it,

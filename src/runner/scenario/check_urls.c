@@ -9,7 +9,7 @@
 static void url_report_service(const struct ynode *at, const char *name, bool is_host,
 			       const struct topology *t, struct diags *d)
 {
-	struct strbuf names = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf names = STRBUF_INIT;
 	const struct node *n;
 
 	for (size_t i = 0; (n = topology_each(t, i)); i++)
@@ -18,7 +18,6 @@ static void url_report_service(const struct ynode *at, const char *name, bool is
 		     "no service is called '%.60s'%s; the services are %s", name,
 		     is_host ? ", and this machine does not know the name either" : "",
 		     strbuf_text(&names));
-	strbuf_release(&names);
 }
 
 /* `map` has the key `url`. */

@@ -15,7 +15,7 @@ static const struct ynode *expect_error_node(const struct expect_parser *r,
 bool expect_report_error(const struct expect_parser *r, const char *name, const char *fmt,
 			 ...)
 {
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	va_list ap;
 
 	va_start(ap, fmt);
@@ -23,7 +23,6 @@ bool expect_report_error(const struct expect_parser *r, const char *name, const 
 	va_end(ap);
 	diags_report(r->b->diags, CODE_EXPECTATION_VALUE, expect_error_node(r, name),
 		     "%s", strbuf_text(&text));
-	strbuf_release(&text);
 	return false;
 }
 
@@ -123,7 +122,7 @@ static const struct workload_plan *named_workload(const struct expect_parser *r,
 	const struct plan *p = r->b->plan;
 	const char *name = params_text(&r->p, "workload", NULL);
 	const struct workload_plan *w = name ? plan_workload(p, name) : NULL;
-	struct strbuf hint = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf hint = STRBUF_INIT;
 
 	if (name && plan_program(p, name))
 		*ok = expect_report_error(
@@ -138,7 +137,6 @@ static const struct workload_plan *named_workload(const struct expect_parser *r,
 					  "no workload is called '%.60s'%s", name,
 					  did_you_mean(name, p->workloads, p->n_workloads,
 						       sizeof(*p->workloads), &hint));
-	strbuf_release(&hint);
 	return w;
 }
 

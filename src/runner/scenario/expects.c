@@ -38,7 +38,7 @@ static const struct expect_row *expect_find_by_key(struct build *b,
 						   const struct ynode *key, int phase)
 {
 	const struct expect_row *row = expect_row_find(key->text);
-	struct text_list known = {0};
+	SCOPED(text_list_release) struct text_list known = {0};
 
 	for (size_t i = 0; !row && i < expect_row_count(); i++)
 		text_list_add(&known, expect_row_at(i)->name);
@@ -54,14 +54,13 @@ static const struct expect_row *expect_find_by_key(struct build *b,
 		diags_report(b->diags, CODE_EXPECTATION_UNKNOWN, key,
 			     "'%s' is about a phase: it belongs under its 'expect'",
 			     row->name);
-	text_list_release(&known);
 	return row;
 }
 
 static bool expect_read_params(struct expect_parser *r)
 {
 	const struct expect_row *row = r->row;
-	char *what = xasprintf("expectation '%s'", row->name);
+	SCOPED(text_free) char *what = xasprintf("expectation '%s'", row->name);
 	bool ok = true;
 
 	if (ynode_is_map(r->value)) {
@@ -78,7 +77,6 @@ static bool expect_read_params(struct expect_parser *r)
 			     "%s must be a mapping, such as '%s'", what, row->example);
 		ok = false;
 	}
-	free(what);
 	return ok;
 }
 

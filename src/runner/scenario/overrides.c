@@ -21,11 +21,11 @@ static struct ypos override_position(const struct scenario *s, const struct over
 void overriding_begin(struct overriding *x, struct scenario *s, struct build *b)
 {
 	const struct text_list *sets = b->src->sets;
-	struct strbuf lines = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf lines = STRBUF_INIT;
 
 	*x = (struct overriding){.scenario = s, .build = b, .at.text = ""};
 	for (size_t i = 0; sets && i < sets->len; i++) {
-		char *masked = override_mask(sets->items[i]);
+		SCOPED(text_free) char *masked = override_mask(sets->items[i]);
 		struct err e = {0};
 
 		if (override_parse(&x->given, sets->items[i], &e) < 0)
@@ -33,11 +33,9 @@ void overriding_begin(struct overriding *x, struct scenario *s, struct build *b)
 		else
 			strbuf_addf(&lines, "%.*s\n", (int)strcspn(masked, "\r\n"),
 				    masked);
-		free(masked);
 	}
 	if (lines.len)
 		source_init(&s->sets, SETS_SOURCE, lines.buf, lines.len);
-	strbuf_release(&lines);
 }
 
 const char *overriding_lookup(void *arg, const char *name)
@@ -101,14 +99,13 @@ static void overriding_keep(struct overriding *x, const struct override *o,
 			    const char *target, const char *name)
 {
 	struct ynode *map = ynode_new(&x->scenario->doc, YNODE_MAP, &x->at);
-	struct params read = {0};
+	SCOPED(params_release) struct params read = {0};
 
 	ynode_put(map, overriding_text(x, name), overriding_text(x, o->value));
 	if (o->place <= OVERRIDE_CLIENTS)
 		read_kafka_config(x->build, map, "'--set'", &read);
 	overrides_put(&x->build->plan->overrides, o, target, name,
 		      params_text(&read, name, o->value));
-	params_release(&read);
 }
 
 /* `all`: the topics or the workloads. */
@@ -296,7 +293,7 @@ static bool override_fits_place(const struct override *o)
 static bool overriding_allows_unfit(struct overriding *x, const struct override *o)
 {
 	const char *near = override_nearest_name(o->name);
-	char *choices = override_choices(o->name);
+	SCOPED(text_free) char *choices = override_choices(o->name);
 	bool has_place = o->place != OVERRIDE_UNPLACED, allows = false;
 
 	if (*choices)
@@ -313,7 +310,6 @@ static bool overriding_allows_unfit(struct overriding *x, const struct override 
 			o->name);
 	else
 		allows = true;
-	free(choices);
 	return allows;
 }
 

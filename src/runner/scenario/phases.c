@@ -49,7 +49,7 @@ static void check_served(struct build *b, const struct ynode *at, const char *na
 {
 	const struct plan *p = b->plan;
 	const struct workload_plan *w = plan_workload(p, name);
-	struct strbuf hint = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf hint = STRBUF_INIT;
 
 	if (plan_program(p, name) || (!p->n_workloads && strcmp(name, "all") == 0))
 		diags_report(
@@ -69,7 +69,6 @@ static void check_served(struct build *b, const struct ynode *at, const char *na
 			     "workload '%s' has no rate, so nothing of it is late: wait "
 			     "with 'written: %s'",
 			     name, name);
-	strbuf_release(&hint);
 }
 
 /* any and all are about what is watched, or about everything if nothing is. */
@@ -199,8 +198,8 @@ static void read_phase(struct build *b, const struct ynode *list, size_t i)
 	const struct ynode *map = list->items[i].value;
 	const struct ynode *name = name_of_phase(list, i, LANG_EN);
 	struct phase_plan *ph = GROW(b->plan->phases, b->plan->n_phases);
-	struct params p = {0};
-	char *what;
+	SCOPED(params_release) struct params p = {0};
+	SCOPED(text_free) char *what = nullptr;
 
 	if (!ynode_is_map(map)) {
 		diags_report(b->diags, CODE_WRONG_SHAPE, map,
@@ -226,8 +225,6 @@ static void read_phase(struct build *b, const struct ynode *list, size_t i)
 	read_until(b, ynode_get(map, "until"), &ph->until, true);
 	read_actions(b, ynode_get(map, "do"), ph);
 	read_expects(b, ynode_get(map, "expect"), (int)i);
-	params_release(&p);
-	free(what);
 }
 
 void read_phases(struct build *b, const struct ynode *list)

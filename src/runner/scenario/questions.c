@@ -10,7 +10,7 @@ static void read_phase_name(struct build *b, const struct ynode *at,
 			    struct question_plan *q)
 {
 	const char *name = ynode_is_scalar(at) ? at->text : "";
-	struct strbuf hint = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf hint = STRBUF_INIT;
 
 	for (size_t i = 0; i < b->plan->n_phases; i++)
 		if (strcmp(b->plan->phases[i].name, name) == 0) {
@@ -20,7 +20,6 @@ static void read_phase_name(struct build *b, const struct ynode *at,
 	diags_report(b->diags, CODE_NAME_UNKNOWN, at, "there is no phase '%.80s'%s", name,
 		     did_you_mean(name, b->plan->phases, b->plan->n_phases,
 				  sizeof(*b->plan->phases), &hint));
-	strbuf_release(&hint);
 }
 
 static void read_question_phases(struct build *b, const struct ynode *map,
@@ -83,7 +82,7 @@ static void answer_check_target(struct build *b, const struct keyed_item *it,
 
 static void read_answer(struct build *b, const struct ynode *n, struct question_plan *q)
 {
-	struct strbuf scratch = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf scratch = STRBUF_INIT;
 	struct answer_plan *a;
 	enum answer_kind kind;
 	struct keyed_item it;
@@ -102,14 +101,13 @@ static void read_answer(struct build *b, const struct ynode *n, struct question_
 	a = GROW(q->answers, q->n_answers);
 	a->kind = xstrdup(it.key->text);
 	a->of = ynode_is_scalar(it.value) ? xstrdup(it.value->text) : NULL;
-	strbuf_release(&scratch);
 }
 
 static void read_question(struct build *b, const struct ynode *map)
 {
 	struct question_plan *q = GROW(b->plan->questions, b->plan->n_questions);
 	const struct ynode *answers = ynode_get(map, "answer");
-	struct params p = {0};
+	SCOPED(params_release) struct params p = {0};
 
 	if (!ynode_is_map(map)) {
 		diags_report(b->diags, CODE_WRONG_SHAPE, map,
@@ -133,7 +131,6 @@ static void read_question(struct build *b, const struct ynode *map)
 			yaml_foreach (e, answers)
 				read_answer(b, e->value, q);
 	}
-	params_release(&p);
 }
 
 void read_questions(struct build *b, const struct ynode *list)

@@ -86,7 +86,7 @@ static void perf_read_phase(struct build *b, const struct ynode *at,
 			    struct workload_plan *w)
 {
 	const struct plan *p = b->plan;
-	struct strbuf hint = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf hint = STRBUF_INIT;
 	size_t i;
 
 	if (!ynode_is_scalar(at))
@@ -99,7 +99,6 @@ static void perf_read_phase(struct build *b, const struct ynode *at,
 			     "no phase is called '%.80s'%s", at->text,
 			     did_you_mean(at->text, p->phases, p->n_phases,
 					  sizeof(*p->phases), &hint));
-	strbuf_release(&hint);
 }
 
 static const struct workload_plan *perf_to(const struct plan *p, const char *topic)

@@ -235,7 +235,7 @@ static void request_read_application(struct build *b, const struct ynode *map,
 void read_request_workload(struct build *b, const struct ynode *map, const char *what,
 			   struct workload_plan *w)
 {
-	struct params p = {0};
+	SCOPED(params_release) struct params p = {0};
 	bool ok = read_fields(b, map, request_fields, ask_bounds, what, &p);
 
 	w->kind = WORKLOAD_REQUEST;
@@ -259,7 +259,6 @@ void read_request_workload(struct build *b, const struct ynode *map, const char 
 				     ynode_key(map, "fresh"),
 				     "only metadata is fresh or stale");
 	}
-	params_release(&p);
 }
 
 void check_request_workloads(struct build *b, const struct ynode *workloads)

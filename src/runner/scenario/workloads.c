@@ -68,7 +68,7 @@ static void check_config(struct build *b, const struct ynode *map,
 void check_plan_topic(struct build *b, const struct ynode *at, const char *topic)
 {
 	const struct plan *p = b->plan;
-	struct strbuf hint = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf hint = STRBUF_INIT;
 
 	if (plan_topic(p, topic) || b->has_unread_topics)
 		return;
@@ -78,7 +78,6 @@ void check_plan_topic(struct build *b, const struct ynode *at, const char *topic
 			": add it to 'topics', with 'existing: true' if the cluster has it");
 	diags_report(b->diags, CODE_NAME_UNKNOWN, at, "no topic is called '%.80s'%s",
 		     topic, strbuf_text(&hint));
-	strbuf_release(&hint);
 }
 
 static void read_workload_client(struct build *b, const struct ynode *map,
@@ -253,7 +252,7 @@ static void check_keys_for_compaction(struct build *b, const struct ynode *map,
 static void read_produce(struct build *b, const struct ynode *map, const char *what,
 			 struct workload_plan *w)
 {
-	struct params p = {0};
+	SCOPED(params_release) struct params p = {0};
 
 	w->kind = WORKLOAD_PRODUCE;
 	b->has_unread_workload |= !read_fields(b, map, produce_fields, produce_bounds,
@@ -274,7 +273,6 @@ static void read_produce(struct build *b, const struct ynode *map, const char *w
 	read_tombstones(b, map, &p, w);
 	read_started(b, map, &p, w);
 	check_keys_for_compaction(b, map, w);
-	params_release(&p);
 }
 
 /* ---- consume ---- */
@@ -354,7 +352,7 @@ static bool read_consume_fields(struct build *b, const struct ynode *map,
 static void read_consume(struct build *b, const struct ynode *map, const char *what,
 			 struct workload_plan *w)
 {
-	struct params p = {0};
+	SCOPED(params_release) struct params p = {0};
 
 	w->kind = WORKLOAD_CONSUME;
 	b->has_unread_workload |= !read_consume_fields(b, map, what, &p);
@@ -372,7 +370,6 @@ static void read_consume(struct build *b, const struct ynode *map, const char *w
 	if (w->each_record_ns && client_kind_of(w)->refuses_slowing)
 		diags_report(b->diags, CODE_KEYS_TOGETHER, ynode_key(map, "each_record"),
 			     "%s %s", what, client_kind_of(w)->refuses_slowing);
-	params_release(&p);
 }
 
 /* `isolation` is the client's own property by a plainer name. The default of Java's client is another one than
@@ -433,14 +430,13 @@ static bool has_kind(struct build *b, const struct yentry *e, const char *what)
 
 static void read_workload(struct build *b, const struct yentry *e)
 {
-	char *what = xasprintf("workload '%.80s'", e->key->text);
+	SCOPED(text_free) char *what = xasprintf("workload '%.80s'", e->key->text);
 	struct workload_plan *w;
 
 	scenario_check_name(b, e->key, e->key->text, "a workload's name",
 			    WORKLOAD_NAME_MAX);
 	if (ynode_key(e->value, "program") || ynode_key(e->value, "service")) {
 		read_program_workload(b, e, what);
-		free(what);
 		return;
 	}
 	w = GROW(b->plan->workloads, b->plan->n_workloads);
@@ -465,7 +461,6 @@ static void read_workload(struct build *b, const struct yentry *e)
 	b->has_unread_workload |= !w->topic;
 	if (!w->topic)
 		w->topic = xstrdup("");
-	free(what);
 }
 
 void read_workloads(struct build *b, const struct ynode *map)

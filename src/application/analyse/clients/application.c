@@ -52,12 +52,12 @@ struct client_problem *client_add_problem(struct application_client *c,
 
 bool captured_is_member(const struct captured_client *seen, const char *group)
 {
+	SCOPED(text_free)
 	char *shown = watched_shown_name(group); /* as the capture has recorded it */
 	bool is_member = false;
 
 	for (size_t i = 0; i < seen->n_groups; i++)
 		is_member |= secret_masked_fits(seen->groups[i].name, shown);
-	free(shown);
 	return is_member;
 }
 

@@ -64,11 +64,9 @@ static bool exit_is_early(const struct exit_case *x)
 /* The program never reached the cluster, so its end says nothing about how it handles errors. */
 static bool exit_is_of_wrong_address(const struct exit_case *x)
 {
-	char *tried = exit_foreign_addresses(x->f, x->exit);
-	bool is = tried != NULL;
+	SCOPED(text_free) char *tried = exit_foreign_addresses(x->f, x->exit);
 
-	free(tried);
-	return is;
+	return tried != NULL;
 }
 
 /* A signal that kchaos did not send has ended the process, such as that of the user's `docker kill`. */

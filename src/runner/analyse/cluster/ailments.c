@@ -33,19 +33,19 @@ static void ailment_add_nodes(struct ailment *a, const struct topology *t,
 			   row->symptom != SYMPTOM_UNWRITABLE && i < row->ids.len;
 	     i++) {
 		const char *known = topology_name(t, row->ids.id[i]);
+		SCOPED(text_free)
 		char *name = external_node_name(
 			row->ids.id[i],
 			row->symptom == SYMPTOM_VOTER ? ROLE_CONTROLLER : ROLE_BROKER);
 
 		text_list_add(&a->nodes, known ? known : name);
-		free(name);
 	}
 }
 
 struct ailment ailment_of(const struct episode_filter *which, enum symptom s)
 {
 	struct ailment a = {0};
-	struct health meant = {0};
+	SCOPED(health_release) struct health meant = {0};
 
 	for (size_t i = 0; i < which->health->len; i++) {
 		const struct episode *x = &which->health->episodes[i];
@@ -63,7 +63,6 @@ struct ailment ailment_of(const struct episode_filter *which, enum symptom s)
 		text_list_add(&a.subjects, meant.rows[i].subject);
 		ailment_add_nodes(&a, which->topology, &meant.rows[i]);
 	}
-	health_release(&meant);
 	return a;
 }
 
@@ -141,11 +140,10 @@ struct message ailment_sentence(const struct ailment *a)
 static void ailment_append(struct message *to, const struct episode_filter *which,
 			   enum symptom s)
 {
-	struct ailment a = ailment_of(which, s);
+	SCOPED(ailment_release) struct ailment a = ailment_of(which, s);
 
 	if (a.longest && !ailment_repeats_offline(which, &a))
 		message_append(to, "; ", ailment_what(&a));
-	ailment_release(&a);
 }
 
 struct message ailments_text(const struct episode_filter *which,
@@ -170,6 +168,7 @@ struct message health_start_text(const struct health *h, const struct topology *
 
 struct message health_fragile_text(const struct health *h, const struct topology *t)
 {
+	SCOPED(ailment_release)
 	struct ailment topics = ailment_of(&(struct episode_filter){h, t, 0, -1, 0, {0}},
 					   SYMPTOM_FRAGILE);
 	struct message all = message_of_names(&topics.subjects);
@@ -178,7 +177,6 @@ struct message health_fragile_text(const struct health *h, const struct topology
 		message_append(&all, "; ", MESSAGE_PLAIN(HEALTH_THE_QUORUM));
 	if (health_has(h, SYMPTOM_FRAGILE_BOOTSTRAP))
 		message_append(&all, "; ", MESSAGE_PLAIN(HEALTH_ONE_SERVER));
-	ailment_release(&topics);
 	return all.en ? MESSAGE(HEALTH_FRAGILE, all) : all;
 }
 

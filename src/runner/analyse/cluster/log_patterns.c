@@ -203,7 +203,7 @@ static void log_pattern_count_line(struct findings *f, int phase,
 				   const struct node_log_line *line,
 				   const struct log_pattern *p)
 {
-	char *name = log_line_name(p, line->text);
+	SCOPED(text_free) char *name = log_line_name(p, line->text);
 	char *words = log_pattern_format(p->words, name);
 	struct log_pattern_row *row = log_pattern_find_row(f, phase, line->node, words);
 
@@ -227,7 +227,6 @@ static void log_pattern_count_line(struct findings *f, int phase,
 	}
 	row->count++;
 	row->last_ns = line->at_ns;
-	free(name);
 }
 
 /* Confluent 8 prints the lines of these loggers twice. */

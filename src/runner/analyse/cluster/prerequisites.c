@@ -24,11 +24,9 @@ static struct prerequisites needs_of_partition(const struct topic_plan *t,
 
 static struct prerequisites needs_of_group(const struct workload_plan *p)
 {
-	char *group = workload_resource_name(p);
-	struct prerequisites n = prerequisites_of_coordinator(OFFSETS_TOPIC, group);
+	SCOPED(text_free) char *group = workload_resource_name(p);
 
-	free(group);
-	return n;
+	return prerequisites_of_coordinator(OFFSETS_TOPIC, group);
 }
 
 struct prerequisites prerequisites_of_window(const struct findings *f,

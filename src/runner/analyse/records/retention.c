@@ -116,6 +116,7 @@ static void cleaned_log_add(struct cleaned_log *log, size_t producer,
 			    const struct records *r)
 {
 	const struct plan *plan = &log->f->run->header.plan;
+	SCOPED(ids_release)
 	struct ids restarts = tool_restarts(log->f->run, &plan->workloads[producer]);
 	size_t p = (size_t)log->settled->partition;
 
@@ -129,7 +130,6 @@ static void cleaned_log_add(struct cleaned_log *log, size_t producer,
 				it, producer,
 				record_key_of(plan, producer, &restarts, it->seq), false};
 	}
-	ids_release(&restarts);
 }
 
 static bool keyed_record_is_missing(const struct keyed_record *x)

@@ -159,11 +159,9 @@ static const enum msg_id sign_phrases[SIGN_COUNT] = {
 /* Any client can choose the name of a group, and an operator that of a principal. */
 static struct message entry_text(const char *text)
 {
-	char *shown = watched_shown_name(text ? text : "");
-	struct message m = message_text(shown);
+	SCOPED(text_free) char *shown = watched_shown_name(text ? text : "");
 
-	free(shown);
-	return m;
+	return message_text(shown);
 }
 
 struct message entry_sentence(const struct data_entry *x)

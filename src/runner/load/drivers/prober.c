@@ -142,10 +142,9 @@ static struct request_result prober_send_request(struct prober *a, int64_t n,
 		row.outcome = OUTCOME_REJECTED;
 	}
 	if (answer.outcome == OUTCOME_ACKED && *a->ask.assigned_id) {
-		char *seq = xasprintf("%u", (unsigned)row.seq);
+		SCOPED(text_free) char *seq = xasprintf("%u", (unsigned)row.seq);
 
 		client_fact(a->client, FACT(ID_ASSIGNED, seq, a->ask.assigned_id));
-		free(seq);
 	}
 	stream_produced(a->client->rows, &row);
 	return answer;

@@ -70,7 +70,7 @@ bool request_has_text(const struct strbuf *content, const char *text)
 static void http_keep_refusal(struct request_client *a, const struct strbuf *content)
 {
 	enum { SHOWN_CHARS = 160 };
-	char *text = secret_mask_output(strbuf_text(content));
+	SCOPED(text_free) char *text = secret_mask_output(strbuf_text(content));
 	size_t len = 0;
 
 	for (const char *c = text; *c; c++)
@@ -81,7 +81,6 @@ static void http_keep_refusal(struct request_client *a, const struct strbuf *con
 	text[len] = '\0';
 	strbuf_clear(&a->refusal);
 	utf8_add_escaped(&a->refusal, text, SHOWN_CHARS);
-	free(text);
 }
 
 /* The offset is the status. If the response is not the expected one, the status is the error, too. */
@@ -101,36 +100,30 @@ static void http_answer(const struct request_client *a, const struct web_respons
 static struct web_response http_send(const struct request_client *a, struct web_request q)
 {
 	struct pair_list filled = request_headers(a);
-	char *url = request_fill(a, a->plan->target);
-	char *body = request_fill(a, a->plan->body);
-	struct text_list headers = {0};
-	struct web_response r;
+	SCOPED(text_free) char *url = request_fill(a, a->plan->target);
+	SCOPED(text_free) char *body = request_fill(a, a->plan->body);
+	SCOPED(text_list_release) struct text_list headers = {0};
 
 	for (size_t i = 0; i < filled.len; i++) {
+		SCOPED(text_free)
 		char *line = xasprintf("%s: %s", filled.items[i].key,
 				       filled.items[i].value);
 
 		text_list_add(&headers, line);
-		free(line);
 	}
 	pair_list_release(&filled);
 	q.url = url;
 	q.body = body;
 	q.headers = &headers;
-	r = web_client_request(a->http->web, &q);
-	text_list_release(&headers);
-	free(body);
-	free(url);
-	return r;
+	return web_client_request(a->http->web, &q);
 }
 
 static struct web_response http_try_port(struct request_client *a, struct web_request q)
 {
-	char *url = request_fill(a, a->plan->target);
+	SCOPED(text_free) char *url = request_fill(a, a->plan->target);
 
 	q.url = url;
 	a->awaits_port = web_port_is_closed(&q);
-	free(url);
 	return (struct web_response){.outcome = WEB_NOT_CONNECTED};
 }
 

@@ -112,11 +112,10 @@ static int find_engine(const struct request_service *s, struct engine_where *out
 static void find_self(struct request_service *s)
 {
 	struct err ignored = {0};
-	char *id = own_container_find(s->engine);
+	SCOPED(text_free) char *id = own_container_find(s->engine);
 
 	if (id && container_inspect(s->engine, id, &s->self, &ignored) != ENGINE_DONE)
 		s->self = (struct container_state){0};
-	free(id);
 }
 
 static bool connect_engine(struct request_service *s, int64_t timeout_ms)
@@ -140,7 +139,7 @@ const char *request_service_find(struct request_service *s, int64_t timeout_ns)
 {
 	const struct host *h = topology_host(s->topology, s->node);
 	int64_t timeout_ms = timeout_ns / NS_PER_MS;
-	struct container_state state = {0};
+	SCOPED(container_state_release) struct container_state state = {0};
 	struct err ignored = {0};
 	enum engine_result got;
 
@@ -160,7 +159,6 @@ const char *request_service_find(struct request_service *s, int64_t timeout_ns)
 		s->is_sure = s->address != NULL;
 		s->is_running = state.running && !state.restarting;
 	}
-	container_state_release(&state);
 	return s->address;
 }
 
@@ -191,6 +189,7 @@ void request_service_doubt(struct request_service *s)
 static void service_export_port(struct request_service *s, int port,
 				struct pair_list *out)
 {
+	SCOPED(text_free)
 	char *name = xasprintf("KCHAOS_ADDRESS_%s_%d", s->node->name, port);
 
 	for (char *c = name; *c; c++)
@@ -204,21 +203,19 @@ static void service_export_port(struct request_service *s, int port,
 	s->port = port;
 	if (request_service_find(s, CHECK_NS))
 		pair_list_set(out, name, s->address);
-	free(name);
 }
 
 void request_service_variables(const struct topology *t, const struct node *n,
 			       struct pair_list *out)
 {
 	struct request_service *s = request_service_new(t, n, 0, NULL);
-	struct container_state state = {0};
+	SCOPED(container_state_release) struct container_state state = {0};
 	struct err ignored = {0}; /* then it has no address */
 
 	if (connect_engine(s, CHECK_NS / NS_PER_MS) &&
 	    container_inspect(s->engine, n->container, &state, &ignored) == ENGINE_DONE)
 		for (size_t i = 0; i < state.n_ports; i++)
 			service_export_port(s, state.ports[i].container_port, out);
-	container_state_release(&state);
 	request_service_free(s);
 }
 
@@ -248,12 +245,10 @@ char *request_origin(const struct topology *t, const char *url)
 /* Without TLS: the certificate is not for this address. */
 bool request_origin_listens(const char *origin)
 {
-	char *url = xasprintf("http%s", origin + strcspn(origin, ":"));
-	bool listens = web_port_stays_open(&(struct web_request){
-		.method = "GET", .url = url, .timeout_ns = 700 * NS_PER_MS});
+	SCOPED(text_free) char *url = xasprintf("http%s", origin + strcspn(origin, ":"));
 
-	free(url);
-	return listens;
+	return web_port_stays_open(&(struct web_request){
+		.method = "GET", .url = url, .timeout_ns = 700 * NS_PER_MS});
 }
 
 const struct node *url_service(const struct topology *t, const char *url, int *out_port)

@@ -18,7 +18,7 @@ struct csv_row {
 
 static void csv_append_quoted(struct strbuf *out, const char *text)
 {
-	char *plain = plain_text(text);
+	SCOPED(text_free) char *plain = plain_text(text);
 	bool quote = strpbrk(plain, ",\"\n") != NULL;
 
 	if (quote)
@@ -33,7 +33,6 @@ static void csv_append_quoted(struct strbuf *out, const char *text)
 	}
 	if (quote)
 		strbuf_addch(out, '"');
-	free(plain);
 }
 
 enum csv_kind { CSV_TEXT, CSV_COUNT, CSV_SECONDS, CSV_MILLISECONDS };

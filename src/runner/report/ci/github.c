@@ -67,14 +67,13 @@ enum { ANNOTATIONS_MOST = 9 };
 /* A line end would end the command; in a property a colon or comma would end it as well. */
 static void github_append_escaped(struct strbuf *out, const char *text, bool property)
 {
-	char *plain = plain_text(text);
+	SCOPED(text_free) char *plain = plain_text(text);
 
 	for (const char *p = plain; *p; p++)
 		if (strchr(property ? "%\n:," : "%\n", *p))
 			strbuf_addf(out, "%%%02X", (unsigned)*p);
 		else
 			strbuf_addch(out, *p);
-	free(plain);
 }
 
 /* At the line `line` of the scenario; 0: without a line. */
@@ -136,10 +135,10 @@ void github_annotations(const struct loaded_run *t, struct strbuf *out)
 
 	n = github_annotate_verdict(t, VERDICT_INCONCLUSIVE, n, out);
 	if (n > ANNOTATIONS_MOST) {
+		SCOPED(text_free)
 		char *more = xasprintf("and %zu more", n - ANNOTATIONS_MOST);
 
 		github_append_command(t, 0, name, more, out);
-		free(more);
 	}
 	if (t->v.len == 0)
 		github_append_command(t, 0, name, t->v.sentence.en, out);

@@ -115,7 +115,7 @@ static const char *junit_unique_name(struct junit *j, const char *class, const c
 static void begin_case(struct junit *j, const struct suite *s, const char *name, int line)
 {
 	const char *file = s->run->run.header.plan.file;
-	char *class = class_of(j, s);
+	SCOPED(text_free) char *class = class_of(j, s);
 
 	xml_tag(j->out, "    <testcase classname=\"%s\" name=\"%s\" time=\"%.3f\"", class,
 		junit_unique_name(j, class, name), ns_to_s(junit_suite_length(s)));
@@ -123,7 +123,6 @@ static void begin_case(struct junit *j, const struct suite *s, const char *name,
 	if (line > 0)
 		xml_tag(j->out, " line=\"%d\"", line);
 	strbuf_addstr(j->out, ">\n");
-	free(class);
 }
 
 static void junit_append_case(struct junit *j, const struct suite *s,
@@ -194,7 +193,7 @@ static void property_replacement(struct junit *j, const struct loaded_run *run)
 static void properties(struct junit *j, const struct loaded_run *run)
 {
 	const struct run_header *h = &run->run.header;
-	char *seed = xasprintf("%" PRIu64, h->plan.seed);
+	SCOPED(text_free) char *seed = xasprintf("%" PRIu64, h->plan.seed);
 
 	strbuf_addstr(j->out, "    <properties>\n");
 	junit_append_property(j, "verdict", verdict_name(run->v.overall));
@@ -210,7 +209,6 @@ static void properties(struct junit *j, const struct loaded_run *run)
 	for (size_t i = 0; i < h->plan.n_topics; i++)
 		property_topic(j, &h->plan.topics[i]);
 	strbuf_addstr(j->out, "    </properties>\n");
-	free(seed);
 }
 
 static void junit_append_counts(struct junit *j, const struct junit_counts *t,
@@ -232,17 +230,16 @@ static void cases(struct junit *j, const struct suite *s)
 
 static void junit_append_exits(struct junit *j, const struct findings *f)
 {
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 
 	exits_append_text(f, &text);
 	xml_text(j->out, strbuf_text(&text));
-	strbuf_release(&text);
 }
 
 static void junit_append_cluster(struct junit *j, const struct findings *f,
 				 const struct verdicts *v)
 {
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 
 	sentences_append_lines(story_findings(f, v), &text);
 	sentences_append_lines(story_figures(v), &text);
@@ -253,7 +250,6 @@ static void junit_append_cluster(struct junit *j, const struct findings *f,
 	sentences_append_lines(story_coverage(f, v, false), &text);
 	strbuf_addch(j->out, '\n');
 	xml_text(j->out, strbuf_text(&text));
-	strbuf_release(&text);
 }
 
 static void suite(struct junit *j, const struct suite *s)

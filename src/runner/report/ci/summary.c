@@ -13,12 +13,11 @@ static void summary_add_nodes(struct tree *tree, const struct description *d,
 			      const char *when)
 {
 	enum { TABLE_WIDTH = 140 };
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 
 	report_nodes(d, TABLE_WIDTH, &text);
 	(void)tree_add(tree, BLOCK_PARAGRAPH, "Nodes %s:", when);
 	(void)tree_add(tree, BLOCK_CODE, "%s", strbuf_text(&text));
-	strbuf_release(&text);
 }
 
 static void summary_add_timeline(const struct report *r)
@@ -121,7 +120,7 @@ void report_markdown(const struct findings *f, const struct verdicts *v,
 		     struct strbuf *out)
 {
 	struct message verdict = sentence_verdict(v->overall);
-	struct tree tree = {.styles_messages = true};
+	SCOPED(tree_release) struct tree tree = {.styles_messages = true};
 	const struct report r = {f, v, LANG_EN, DETAIL_SUMMARY, &tree, false};
 
 	tree_add_heading(&tree, 2, f->run->header.plan.name, NULL);
@@ -140,5 +139,4 @@ void report_markdown(const struct findings *f, const struct verdicts *v,
 	summary_add_details(&r);
 	tree_close(&tree);
 	tree_to_markdown(&tree, out);
-	tree_release(&tree);
 }

@@ -13,13 +13,12 @@ static const char *const service_keys[] = {"image", "entrypoint", "command"};
 static void service_add_variable(const char *name, const char *value, struct params *out)
 {
 	bool is_key = false;
-	char *shown;
+	SCOPED(text_free) char *shown = nullptr;
 
 	for (size_t i = 0; i < ARRAY_LEN(service_keys); i++)
 		is_key |= strcmp(name, service_keys[i]) == 0;
 	shown = xasprintf("%s%s", is_key ? VARIABLE_PREFIX : "", name);
 	params_set(out, shown, value, 0);
-	free(shown);
 }
 
 /* As written: variables of the file are compared by themselves. */
@@ -29,7 +28,7 @@ static void service_list_settings(const struct ynode *service, struct params *ou
 
 	for (size_t i = 0; i < ARRAY_LEN(service_keys); i++) {
 		const struct ynode *value = ynode_get(service, service_keys[i]);
-		struct strbuf words = STRBUF_INIT;
+		SCOPED(strbuf_release) struct strbuf words = STRBUF_INIT;
 
 		yaml_foreach (word, value)
 			strbuf_addf(&words, "%s%s", words.len ? " " : "",
@@ -37,7 +36,6 @@ static void service_list_settings(const struct ynode *service, struct params *ou
 		if (value)
 			params_set(out, service_keys[i],
 				   words.len ? strbuf_text(&words) : value->text, 0);
-		strbuf_release(&words);
 	}
 	copied_service_environment(service, &variables);
 	for (size_t i = 0; i < variables.len; i++)
@@ -123,7 +121,7 @@ static void compare_service(struct comparison *c, const struct compose_copies *c
 void compare_services(struct comparison *c)
 {
 	struct compose_copies *copies = xcalloc(c->len, sizeof(*copies));
-	struct text_list names = {0};
+	SCOPED(text_list_release) struct text_list names = {0};
 
 	for (size_t i = 0; i < c->len; i++)
 		compose_copies_load(&copies[i], c->runs[i].run.dir, COMPOSE_COPIES_MAX);
@@ -135,6 +133,5 @@ void compare_services(struct comparison *c)
 			}
 	for (size_t i = 0; i < c->len; i++)
 		compose_copies_release(&copies[i]);
-	text_list_release(&names);
 	free(copies);
 }

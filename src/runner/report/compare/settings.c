@@ -30,7 +30,7 @@ PRINTF_LIKE(3, 4)
 static void compare_add_setting(const struct listing *l, const char *value,
 				const char *fmt, ...)
 {
-	struct strbuf what = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf what = STRBUF_INIT;
 	va_list ap;
 	char **of;
 
@@ -40,7 +40,6 @@ static void compare_add_setting(const struct listing *l, const char *value,
 	of = &setting_of(l->c, strbuf_text(&what))->of[l->run];
 	if (!*of)
 		*of = xstrdup(value);
-	strbuf_release(&what);
 }
 
 static void compare_add_text_setting(const struct listing *l, const char *what,

@@ -59,7 +59,7 @@ static char *compare_column_alignment(const struct compare_output *p, bool diffe
 
 static void compare_print_settings(const struct compare_output *p)
 {
-	char *align = compare_column_alignment(p, false);
+	SCOPED(text_free) char *align = compare_column_alignment(p, false);
 	struct table table = {.align = align};
 
 	if (p->c->n_settings) {
@@ -79,7 +79,6 @@ static void compare_print_settings(const struct compare_output *p)
 	if (table.len)
 		(void)tree_add_table(p->tree, &table);
 	tree_close(p->tree);
-	free(align);
 }
 
 static void compare_print_unshared(const struct compare_output *p)
@@ -126,7 +125,7 @@ static void title_row(const struct compare_output *p, struct table *table,
 static void compare_print_part(const struct compare_output *p,
 			       const struct compared_part *x)
 {
-	char *align = compare_column_alignment(p, true);
+	SCOPED(text_free) char *align = compare_column_alignment(p, true);
 	struct table table = {.align = align};
 
 	(void)tree_add(p->tree, BLOCK_RAW, "\n");
@@ -134,7 +133,6 @@ static void compare_print_part(const struct compare_output *p,
 	for (size_t r = 0; r < x->len; r++)
 		compare_print_row(p, &table, &x->rows[r]);
 	(void)tree_add_table(p->tree, &table);
-	free(align);
 }
 
 /* ---- the runs' timelines, one above the other, aligned at each first fault, or at the start ---- */
@@ -229,7 +227,7 @@ static void compare_draw_axis(const struct lanes *l, size_t columns, int64_t cel
 static void compare_draw_run_row(const struct lanes *l, size_t run, const char *what,
 				 enum row_kind kind, int index)
 {
-	char *label = xasprintf("%s %s", LETTER(run), what);
+	SCOPED(text_free) char *label = xasprintf("%s %s", LETTER(run), what);
 
 	if (index != NOT_THERE) {
 		begin_row(l, label);
@@ -238,7 +236,6 @@ static void compare_draw_run_row(const struct lanes *l, size_t run, const char *
 				  l->out);
 		layout_end_line(l->out);
 	}
-	free(label);
 }
 
 static void compare_draw_rows(const struct lanes *l, const char *what, enum row_kind kind)
@@ -249,44 +246,42 @@ static void compare_draw_rows(const struct lanes *l, const char *what, enum row_
 
 static void compare_draw_workload(const struct lanes *l, const struct workload_plan *w)
 {
+	SCOPED(text_free)
 	char *what = xasprintf("%s %s", operation_name(workload_operation(w)), w->name);
 
 	for (size_t i = 0; i < l->c->len && workload_has_due_times(w); i++)
 		compare_draw_run_row(
 			l, i, what, ROW_WORKLOAD,
 			compare_find_workload(&l->c->runs[i].run.header.plan, w));
-	free(what);
 }
 
 /* Caller frees. */
 static char *your_row_label(const struct findings *f, size_t index)
 {
+	SCOPED(timeline_row_release)
 	struct timeline_row r = timeline_row_make(f, ROW_YOURS, index);
-	char *label = timeline_row_label(&r, LANG_EN);
 
-	timeline_row_release(&r);
-	return label;
+	return timeline_row_label(&r, LANG_EN);
 }
 
 static void compare_draw_yours(const struct lanes *l, size_t index)
 {
-	char *what = your_row_label(&l->c->runs[0].f, index);
+	SCOPED(text_free) char *what = your_row_label(&l->c->runs[0].f, index);
 
 	for (size_t i = 0; i < l->c->len; i++)
 		for (size_t k = 0; k < timeline_rows_count(&l->c->runs[i].f, ROW_YOURS);
 		     k++) {
+			SCOPED(text_free)
 			char *other = your_row_label(&l->c->runs[i].f, k);
 
 			if (strcmp(what, other) == 0)
 				compare_draw_run_row(l, i, what, ROW_YOURS, (int)k);
-			free(other);
 		}
-	free(what);
 }
 
 static void compare_draw_topic(const struct lanes *l, const char *topic)
 {
-	char *what = xasprintf("smallest ISR %s", topic);
+	SCOPED(text_free) char *what = xasprintf("smallest ISR %s", topic);
 
 	for (size_t i = 0; i < l->c->len; i++) {
 		const struct plan *plan = &l->c->runs[i].run.header.plan;
@@ -295,7 +290,6 @@ static void compare_draw_topic(const struct lanes *l, const char *topic)
 		compare_draw_run_row(l, i, what, ROW_ISR,
 				     index < plan->n_topics ? (int)index : NOT_THERE);
 	}
-	free(what);
 }
 
 static void compare_draw_timelines(const struct lanes *l, size_t columns, int64_t cell)
@@ -411,9 +405,9 @@ static void conclusion(const struct compare_output *p)
 void compare_text(const struct comparison *c, int columns, bool colour,
 		  struct strbuf *out)
 {
-	struct tree tree = {0};
+	SCOPED(tree_release) struct tree tree = {0};
 	struct compare_output p = {c, &tree};
-	struct strbuf timelines = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf timelines = STRBUF_INIT;
 
 	compare_print_runs(&p);
 	compare_print_settings(&p);
@@ -425,6 +419,4 @@ void compare_text(const struct comparison *c, int columns, bool colour,
 	compare_print_legend(&p);
 	conclusion(&p);
 	tree_to_terminal(&tree, layout_columns(columns), colour, out);
-	tree_release(&tree);
-	strbuf_release(&timelines);
 }

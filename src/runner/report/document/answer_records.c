@@ -219,7 +219,7 @@ void answer_reconciliation(struct writer *w, const struct answer_query *q)
 /* Those that differ are listed below the sentence. */
 void answer_replicas(struct writer *w, UNUSED const struct answer_query *q)
 {
-	struct sentences all = story_replicas(w->f);
+	SCOPED(sentences_release) struct sentences all = story_replicas(w->f);
 
 	if (!w->is_verbose && replicas_verdict(&w->f->replicas) == VERDICT_PASS)
 		w_say(w, MESSAGE(B_REPLICAS_SAME, w->f->replicas.len));
@@ -227,7 +227,6 @@ void answer_replicas(struct writer *w, UNUSED const struct answer_query *q)
 		w_say_all(w, sentences_of(all.at[0].text));
 	for (size_t i = 1; i < all.len && i <= NAMES_SHOWN; i++)
 		w_sentence(w, all.at[i].text);
-	sentences_release(&all);
 }
 
 /* ---- expectations ---- */

@@ -68,7 +68,7 @@ bool canvas_phase_fits(const struct canvas *c, size_t phase)
 
 static void canvas_add_quoted(struct strbuf *out, const char *text)
 {
-	char *plain = plain_text(text);
+	SCOPED(text_free) char *plain = plain_text(text);
 
 	strbuf_addch(out, '\'');
 	for (const char *p = plain; *p; p++) {
@@ -77,7 +77,6 @@ static void canvas_add_quoted(struct strbuf *out, const char *text)
 		strbuf_addch(out, (char)((unsigned char)*p < ' ' ? ' ' : *p));
 	}
 	strbuf_addch(out, '\'');
-	free(plain);
 }
 
 void canvas_write(const struct canvas *c, const char *fmt, ...)

@@ -215,7 +215,7 @@ void write_other_findings(struct writer *w)
 /* With the evidence, if no answer had it. */
 static void lessons_of_peculiarities(struct writer *w)
 {
-	struct peculiarities all = peculiarities_find(w->f);
+	SCOPED(peculiarities_release) struct peculiarities all = peculiarities_find(w->f);
 
 	for (size_t i = 0; i < all.len; i++) {
 		const struct peculiarity *p = &all.at[i];
@@ -227,7 +227,6 @@ static void lessons_of_peculiarities(struct writer *w)
 								    : p->text,
 				  p->fix));
 	}
-	peculiarities_release(&all);
 }
 
 void write_lessons(struct writer *w)

@@ -120,7 +120,7 @@ static void quote_add_troubles(const struct writer *w, const struct output_cours
 static void quote_write(struct writer *w, const struct output_course *c,
 			struct output_digest *d)
 {
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 
 	if (c->first_trouble) {
 		quote_add_line(w, c->before, MESSAGE_NONE, &text);
@@ -135,7 +135,6 @@ static void quote_write(struct writer *w, const struct output_course *c,
 			       &text);
 	}
 	w_fence(w, strbuf_text(&text));
-	strbuf_release(&text);
 }
 
 /* Adds its first new start and its first end within `s` to the sentence. */

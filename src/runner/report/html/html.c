@@ -101,7 +101,7 @@ void html_write_time(const struct page *p, struct span s)
 
 char *page_figure(const struct page *p, char *buf, size_t cap, const char *fmt, ...)
 {
-	struct strbuf text = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
 	struct message figure;
 	va_list ap;
 
@@ -110,7 +110,6 @@ char *page_figure(const struct page *p, char *buf, size_t cap, const char *fmt, 
 	va_end(ap);
 	figure = message_units("%s", strbuf_text(&text));
 	(void)snprintf(buf, cap, "%s", page_message(p, &figure));
-	strbuf_release(&text);
 	return buf;
 }
 

@@ -97,14 +97,13 @@ static struct page page_of(const struct report_request *t, size_t i, struct strb
 /* The data is made first, as it tells how large the logs are, and stands last, so that the verdict is shown at once. */
 static void page_add_run(const struct report_request *t, size_t i, struct strbuf *out)
 {
-	struct strbuf data = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf data = STRBUF_INIT;
 	struct page aside = page_of(t, i, &data), p = page_of(t, i, out);
+	SCOPED(proofs_release)
 	struct proofs proofs = proofs_make(&p, inspector_write_data(&aside));
 
 	p.proofs = &proofs;
 	page_write_run(&p, &data);
-	proofs_release(&proofs);
-	strbuf_release(&data);
 }
 
 /* Which runs, and what came of them. */

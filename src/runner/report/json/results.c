@@ -34,11 +34,11 @@ static json_t *expect_text_json(UNUSED const void *context, const void *expect)
 
 json_t *example_json(const void *context, const void *ref)
 {
+	SCOPED(text_free)
 	char *name = record_name(results_findings(context)->run,
 				 *(const struct record_ref *)ref);
 	json_t *value = value_text(name);
 
-	free(name);
 	return value;
 }
 

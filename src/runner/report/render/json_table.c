@@ -136,7 +136,7 @@ json_t *value_count(uint64_t value)
 /* Invalid bytes become U+FFFD. */
 static json_t *value_repaired_text(const char *s)
 {
-	struct strbuf b = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf b = STRBUF_INIT;
 	json_t *value;
 	uint32_t c;
 
@@ -145,7 +145,6 @@ static json_t *value_repaired_text(const char *s)
 		strbuf_add(&b, c == UTF8_BAD ? "\xef\xbf\xbd" : s, c == UTF8_BAD ? 3 : n);
 	}
 	value = json_string(strbuf_text(&b));
-	strbuf_release(&b);
 	return value;
 }
 

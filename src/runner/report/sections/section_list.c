@@ -18,14 +18,13 @@ void tree_add_sentences(struct tree *t, struct sentences all, enum lang lang,
 			enum style bad)
 {
 	for (size_t i = 0; i < all.len; i++) {
-		char *text = tree_text_of(t, &all.at[i].text, lang);
+		SCOPED(text_free) char *text = tree_text_of(t, &all.at[i].text, lang);
 		bool follows_item = t->len && block_is_item(&t->at[t->len - 1]) &&
 				    t->at[t->len - 1].depth >= t->depth;
 		struct block *b = tree_add(t, BLOCK_SENTENCE, "%s", text);
 
 		b->depth += follows_item && all.at[i].flags & SENTENCE_DETAIL;
 		b->mood = all.at[i].flags & SENTENCE_BAD ? bad : STYLE_NONE;
-		free(text);
 	}
 	sentences_release(&all);
 }
@@ -42,11 +41,10 @@ void report_add_phrase(const struct report *r, enum msg_id id)
 
 void report_add_paragraph(const struct report *r, struct message m, enum style mood)
 {
-	char *text = m.en ? tree_text_of(r->tree, &m, r->lang) : NULL;
+	SCOPED(text_free) char *text = m.en ? tree_text_of(r->tree, &m, r->lang) : NULL;
 
 	if (text)
 		tree_add(r->tree, BLOCK_PARAGRAPH, "%s", text)->mood = mood;
-	free(text);
 }
 
 void report_add_entry(const struct report *r, const char *label, struct message m)
@@ -144,7 +142,7 @@ static void section_exits(const struct report *r)
 	for (const struct exit_finding *x = NULL;
 	     r->detail == DETAIL_FULL && (x = exit_next_first(r->f, x));) {
 		struct message title = MESSAGE(EXIT_LAST_LINES, exit_subject(r->f, x));
-		char *log = exit_log_text(x, "");
+		SCOPED(text_free) char *log = exit_log_text(x, "");
 
 		if (*log) {
 			(void)tree_add(r->tree, BLOCK_FOLD, "%s",
@@ -153,7 +151,6 @@ static void section_exits(const struct report *r)
 			(void)tree_add(r->tree, BLOCK_CODE, "%s", log);
 			tree_close(r->tree);
 		}
-		free(log);
 	}
 }
 

@@ -144,6 +144,7 @@ static void table_add_action(struct table *t, const struct findings *f,
 {
 	struct message what = a->failed ? sentence_action_effect(f, a)
 					: sentence_action(f, a);
+	SCOPED(text_free)
 	char *proof = before && actions_share_error(before, a)
 			      ? xstrdup(phrase_template(MSG_SAME_ERROR, lang))
 			      : action_outcome_text(a);
@@ -156,7 +157,6 @@ static void table_add_action(struct table *t, const struct findings *f,
 	table_add_instant(t, f, a->done_ns, "-");
 	table_add_instant(t, f, a->undone_ns, "-");
 	table_add(t, "%s", *proof ? proof : "-");
-	free(proof);
 }
 
 struct table actions_table(const struct findings *f, int phase, size_t most,
@@ -547,27 +547,25 @@ static void verdict_print_failed_actions(const struct verdict_evidence *p)
 {
 	for (size_t i = 0; i < p->t->f.n_actions; i++) {
 		const struct action_finding *a = &p->t->f.actions[i];
-		char *why;
+		SCOPED(text_free) char *why = nullptr;
 
 		if (!a->failed || (p->x->phase >= 0 && a->phase != p->x->phase))
 			continue;
 		why = action_outcome_text(a);
 		strbuf_addf(p->out, "action: %s failed: %s\n", a->kind, why);
-		free(why);
 	}
 }
 
 static void verdict_print_next_steps(const struct verdict_evidence *p,
 				     const struct expect_result *j)
 {
-	struct next_steps steps = next_steps_of(&p->t->f, j);
+	SCOPED(next_steps_release) struct next_steps steps = next_steps_of(&p->t->f, j);
 
 	for (size_t i = 0; i < steps.len; i++) {
 		struct message m = next_step_labelled(&steps.at[i]);
 
 		strbuf_addf(p->out, "%s\n", m.en);
 	}
-	next_steps_release(&steps);
 }
 
 void verdict_append_evidence(const struct loaded_run *t, const struct expect_result *j,

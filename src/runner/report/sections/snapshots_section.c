@@ -16,11 +16,10 @@ struct cluster_snapshot {
 
 static void add_ids(struct table *t, const struct ids *l)
 {
-	struct strbuf b = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf b = STRBUF_INIT;
 
 	ids_text(l, &b);
 	table_add(t, "%s", strbuf_text(&b));
-	strbuf_release(&b);
 }
 
 static void snapshot_add_partition(struct table *t, const char *topic,
@@ -157,7 +156,7 @@ static void snapshot_tell_title(const struct report *r, struct cluster_snapshot 
 	const char *controller = topology_name(&r->f->run->header.topology,
 					       now->d->leader);
 	struct message when = message_at(now->d->at_ns - r->f->begin_ns);
-	struct strbuf title = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf title = STRBUF_INIT;
 	int phase = now->d->phase;
 
 	if (phase >= 0 && (size_t)phase < plan->n_phases)
@@ -176,7 +175,6 @@ static void snapshot_tell_title(const struct report *r, struct cluster_snapshot 
 			phrase_template(MSG_PAGE_CHANGES, r->lang));
 	(void)tree_add(r->tree, BLOCK_FOLD, BOLD_TEXT("%s") " %s",
 		       message_in(&when, r->lang), strbuf_text(&title));
-	strbuf_release(&title);
 }
 
 static void snapshot_tell(const struct report *r, const struct description *d,
@@ -188,12 +186,12 @@ static void snapshot_tell(const struct report *r, const struct description *d,
 	tree_open(r->tree);
 	report_add_table(r, &now.nodes, phrase_template(MSG_PAGE_NODES, r->lang), true);
 	for (size_t i = 0; i < d->n_nodes; i++) {
+		SCOPED(text_free)
 		char *why = d->nodes[i].why ? styled_of_plain(d->nodes[i].why) : NULL;
 
 		if (why)
 			(void)tree_add(r->tree, BLOCK_PARAGRAPH, "%s: " CODE_TEXT("%s"),
 				       d->nodes[i].name ? d->nodes[i].name : "?", why);
-		free(why);
 	}
 	snapshot_tell_quorum(r, &now, before);
 	snapshot_tell_topics(r, &now);

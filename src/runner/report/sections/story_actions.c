@@ -222,6 +222,7 @@ static struct message story_coordinated(const struct findings *f,
 
 	for (size_t i = 0; i < plan->n_workloads && n < NAMES_SHOWN; i++) {
 		const struct workload_plan *w = &plan->workloads[i];
+		SCOPED(text_free)
 		char *id = workload_is_transactional(w)
 				   ? workload_transactional_id(plan, w)
 				   : NULL;
@@ -233,7 +234,6 @@ static struct message story_coordinated(const struct findings *f,
 					  : message_text(w->group));
 			n++;
 		}
-		free(id);
 	}
 	return story_add_users_coordinated(f, a, names, n);
 }
@@ -304,11 +304,9 @@ static void story_append_course(struct message *details, const struct findings *
 
 static struct message message_of_outcome(const struct action_finding *a)
 {
-	char *text = action_outcome_text(a);
-	struct message m = message_recorded(text);
+	SCOPED(text_free) char *text = action_outcome_text(a);
 
-	free(text);
-	return m;
+	return message_recorded(text);
 }
 
 struct message sentence_action_failure(const struct findings *f,
@@ -341,7 +339,7 @@ static struct message story_client_proof(const char *proof)
 		{" records in flight", " зап. без ответа"},
 		{" for up to ", " до "},
 		{" without an error", " без ошибки"}};
-	struct strbuf russian = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf russian = STRBUF_INIT;
 	struct message m;
 
 	for (const char *p = proof; *p;) {
@@ -358,7 +356,6 @@ static struct message story_client_proof(const char *proof)
 	}
 	m = message_recorded(strbuf_text(&russian));
 	m = message_pair(proof, m.ru);
-	strbuf_release(&russian);
 	return m;
 }
 
@@ -381,7 +378,7 @@ static int64_t story_start_ns(const struct findings *f, const struct action_find
 static void story_add_late_starts(struct story *s, const struct findings *f,
 				  const struct action_finding *a)
 {
-	struct ids told = {0};
+	SCOPED(ids_release) struct ids told = {0};
 
 	for (size_t i = 0; i < a->nodes.len; i++) {
 		int64_t at_ns = story_start_ns(f, a, a->nodes.id[i]);
@@ -405,7 +402,6 @@ static void story_add_late_starts(struct story *s, const struct findings *f,
 		ids_merge(&told, &part.nodes);
 		ids_release(&part.nodes);
 	}
-	ids_release(&told);
 }
 
 static void story_add_action(struct story *s, const struct findings *f,

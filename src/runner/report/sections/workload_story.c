@@ -200,7 +200,7 @@ static struct message sentence_client_loss(const struct findings *f,
 {
 	struct message m = MESSAGE(CLIENT_LOST, message_textf("%d", l->member),
 				   loss_word(l), message_at(l->at_ns - f->begin_ns));
-	struct strbuf partitions = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf partitions = STRBUF_INIT;
 
 	ids_text(&l->partitions, &partitions);
 	message_append(
@@ -213,7 +213,6 @@ static struct message sentence_client_loss(const struct findings *f,
 						    message_duration(l->unread_ns)),
 				  l->again)
 			: MESSAGE_PLAIN(CLIENT_HAD_NONE));
-	strbuf_release(&partitions);
 	return m;
 }
 

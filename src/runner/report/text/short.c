@@ -88,13 +88,12 @@ static void short_print_coverage(const struct report *r)
 
 static void short_print_notes(const struct text *t)
 {
-	struct tree notes = {0};
+	SCOPED(tree_release) struct tree notes = {0};
 	struct report r = short_report(t, &notes);
 
 	section_gaps(&r);
 	section_remarks(&r);
 	short_print_blocks(t, WARNING_TEXT("note"), &notes, notes.len);
-	tree_release(&notes);
 }
 
 /* A path is not wrapped, so that it can be copied. */
@@ -110,7 +109,7 @@ static void short_print_files(const struct text *t, const struct screen *s)
 
 static void short_print_proof(const struct text *t, const struct screen *s)
 {
-	char *name = NULL;
+	SCOPED(text_free) char *name = NULL;
 
 	for (size_t i = 0; i < s->findings.len && !name; i++)
 		name = record_name(t->f->run, s->findings.at[i].example);
@@ -118,7 +117,6 @@ static void short_print_proof(const struct text *t, const struct screen *s)
 		(void)tree_add(t->tree, BLOCK_RAW, "%-*skchaos history %s%s%s\n",
 			       ENTRY_COLUMN, "proof", s->dir ? s->dir : "",
 			       s->dir ? " " : "", name);
-	free(name);
 }
 
 static void short_print_body(const struct text *t, const struct screen *s)
@@ -146,8 +144,8 @@ static void short_print_body(const struct text *t, const struct screen *s)
 static size_t screen_count_lines(const struct text *t, const struct screen *s,
 				 size_t width, bool with_body)
 {
-	struct strbuf text = STRBUF_INIT;
-	struct tree tree = {0};
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
+	SCOPED(tree_release) struct tree tree = {0};
 	const struct text trial = {t->f, t->v, t->plan, width, &tree};
 	size_t lines = 0;
 
@@ -157,8 +155,6 @@ static size_t screen_count_lines(const struct text *t, const struct screen *s,
 	tree_to_terminal(&tree, width, false, &text);
 	for (size_t i = 0; i < text.len; i++)
 		lines += text.buf[i] == '\n';
-	strbuf_release(&text);
-	tree_release(&tree);
 	return lines;
 }
 
@@ -196,7 +192,7 @@ static bool screen_of_pass_fits(const struct text *t, struct screen s, size_t mo
 /* Probes give way first, then details, then the outages of writing and reading. Actions never do. */
 static void screen_fit_pass(const struct text *t, struct screen *s)
 {
-	struct story all;
+	SCOPED(story_release) struct story all = {};
 
 	story_make(&all, t->f);
 	s->n_outages = all.n_outages;
@@ -208,7 +204,6 @@ static void screen_fit_pass(const struct text *t, struct screen *s)
 	while (s->is_terse && s->n_outages > LEAST_OF_CLIENTS &&
 	       !screen_of_pass_fits(t, *s, PASS_LINES_MOST))
 		s->n_outages--;
-	story_release(&all);
 }
 
 /* Findings give way last, from the least one up, each together with its first fix. */
@@ -229,7 +224,7 @@ static void screen_fit(const struct text *t, struct screen *s)
 void report_text_short(const struct findings *f, const struct verdicts *v,
 		       const struct text_style *style, struct strbuf *out)
 {
-	struct tree tree = {0};
+	SCOPED(tree_release) struct tree tree = {0};
 	const struct text t = {f, v, &f->run->header.plan, layout_columns(style->width),
 			       &tree};
 	const struct report r = short_report(&t, &tree);
@@ -249,5 +244,4 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 	text_verdict(&t, NULL, &s.findings, s.n_shown);
 	tree_to_terminal(&tree, t.width, style->colour, out);
 	sentences_release(&s.findings);
-	tree_release(&tree);
 }
