@@ -1,6 +1,7 @@
 /* decoder_live.c - the state of the clients during the run, for decoder_live(). */
 #include "application/capture/decoder_parts.h"
 #include "base/mem.h"
+#include "base/str.h"
 
 enum { LIVE_NAMES_MAX = 256 };
 
@@ -49,12 +50,12 @@ static size_t live_find_client(struct decoder *d, const struct followed_connecti
 	for (size_t i = 0; i < d->live.n_clients; i++) {
 		struct live_client *client = &d->live.clients[i];
 
-		if (!optional_texts_equal(client->service, c->service) ||
-		    !optional_texts_equal(client->client_id, c->client_id))
+		if (!str_equal(client->service, c->service) ||
+		    !str_equal(client->client_id, c->client_id))
 			continue;
 		if (!client->program)
 			client->program = xstrdup_or_null(c->program);
-		if (optional_texts_equal(client->program, c->program))
+		if (str_equal(client->program, c->program))
 			return i + 1;
 		last = i;
 		n++;
@@ -142,7 +143,7 @@ void live_note_transaction(struct followed_connection *c, const char *id)
 {
 	struct live_client *client = live_lock_client(c);
 
-	if (client && !optional_texts_equal(client->transactional_id, id)) {
+	if (client && !str_equal(client->transactional_id, id)) {
 		free(client->transactional_id);
 		client->transactional_id = xstrdup_or_null(id);
 	}

@@ -269,7 +269,6 @@ void live_note_group(struct followed_connection *c, const char *group);
 void connection_note_coordinated(struct followed_connection *c);
 
 /* decoder_notes.c */
-bool optional_texts_equal(const char *a, const char *b);
 /* Sets its connection. */
 void connection_note(struct followed_connection *c, struct capture_note note);
 /* The same, but notes that differ in time and count only become one, if they are close. */
