@@ -6,7 +6,7 @@ set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
 readonly zig_version=0.17.1 tools=$top/build/tools
-readonly modules=(libcurl jansson yaml-0.1 openssl libpcap zlib libzstd)
+readonly modules=(libcurl jansson yaml-0.1 openssl libpcap zlib libzstd liblz4)
 cd "$top" || exit 3
 [ "$(uname -m)" = x86_64 ] || skip_all "its compilers are for x86-64"
 

@@ -29,7 +29,7 @@ make_there() {
 machine Darwin brew cc make
 real pkg-config touch cmp
 mkdir -p "$work/opt/libpcap/lib/pkgconfig" "$work/usual"
-for module in libcurl jansson yaml-0.1 openssl zlib libzstd rdkafka check; do
+for module in libcurl jansson yaml-0.1 openssl zlib libzstd liblz4 rdkafka check; do
 	printf 'Name: x\nDescription: x\nVersion: 9\nLibs: -l%s\n' "$module" >"$work/usual/$module.pc"
 done
 fake pkg-config "PKG_CONFIG_LIBDIR=$work/usual exec $(type -P pkg-config) \"\$@\""
