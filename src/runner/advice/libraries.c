@@ -1,6 +1,6 @@
+#include "runner/advice/libraries.h"
 #include "base/str.h"
 #include "model/run/client_habits.h"
-#include "runner/advice/libraries.h"
 
 static const struct library_words library_words[CLIENT_FAMILIES] = {
 	[FAMILY_UNKNOWN] = {.acks = "acks=all",

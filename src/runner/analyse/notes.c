@@ -1,11 +1,11 @@
 /* notes.c - notes for the reports on what limits the meaning of the numbers. */
+#include "runner/analyse/notes.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "runner/analyse/cluster/clocks.h"
 #include "runner/analyse/cluster/lapsed_fault.h"
 #include "runner/analyse/common/series.h"
 #include "runner/analyse/findings/phase_name.h"
-#include "runner/analyse/notes.h"
 
 /* Shorter observer gaps and clock drifts are not noted. */
 #define GAP_WORTH_A_NOTE_NS    (500 * NS_PER_MS)

@@ -1,9 +1,9 @@
 /* replicas.c - waits until all replicas are in sync, and compares their logs on the nodes' disks. */
+#include "runner/admin/replicas.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/strbuf.h"
 #include "model/run/view_answers.h"
-#include "runner/admin/replicas.h"
 #include "runner/run/running.h"
 
 #define POLL_NS   (50 * NS_PER_MS)

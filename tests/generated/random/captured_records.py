@@ -11,12 +11,11 @@ from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import NamedTuple
 
+from capture import Capture, Client, Content, Write
+from cluster import Cluster
 from recording import Json
 from remarks import Remarks
 from spans import FOREVER, SECOND, Spans, between
-
-from capture import Capture, Client, Content, Write
-from cluster import Cluster
 
 UNREAD_TLS = 0
 OF_CONNECT_ITSELF = re.compile("-(configs|offsets|statuses)$")

@@ -2,13 +2,12 @@
 
 from itertools import pairwise
 
+from cluster import ACCURACY, Cluster
 from recording import Json, Recording
 from remarks import Remarks
 from retention import acknowledged, is_tombstone, missing_records
 from service import Service
 from spans import FOREVER, Spans, between
-
-from cluster import ACCURACY, Cluster
 
 
 def count_unfinished(service: Service) -> int:

@@ -18,6 +18,7 @@ from pathlib import Path
 from anomalies import check_anomalies
 from captured_records import check_capture
 from changes import check_changes
+from cluster import Cluster
 from ids import check_ids
 from read_back import check_read_back
 from reasons import WITHOUT_CAUSE, check_controllers, check_exits, check_reasons
@@ -25,8 +26,6 @@ from recording import Json, Recording
 from remarks import Remarks
 from service import check_service, services
 from verdicts import Facts, check_overall, check_verdicts
-
-from cluster import Cluster
 
 
 def check(run: Recording, results: Json, exit_code: int | None) -> Remarks:

@@ -4,10 +4,9 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 
+from capture import Capture
 from ids import NEVER_SENT
 from recording import ACKED, REJECTED, Json, Recording, ledger, whole_lines
-
-from capture import Capture
 
 RESPONSES = ("unanswered", "acknowledged", "rejected")
 ID = re.compile(r"kc[0-9a-f]{8}w(\d\d)n(\d{8})|[0-9a-f]{8}-6b63-40(\d\d)-8000-0000(\d{8})|\d{6}(\d\d)(\d{8})")

@@ -9,6 +9,7 @@ from collections.abc import Callable
 from functools import cached_property
 from itertools import pairwise
 
+from cluster import ACCURACY, CUTS, SLOWS, Cluster, java_hash
 from recording import (
     ACKED,
     REJECTED,
@@ -22,8 +23,6 @@ from recording import (
 from remarks import Remarks
 from service import Service, middles
 from spans import ALWAYS, FOREVER, MS, SECOND, Spans, between, union, where
-
-from cluster import ACCURACY, CUTS, SLOWS, Cluster, java_hash
 
 # How long a fault, or a change of the leader, can still be felt by a client.
 AFTERMATH = 35 * SECOND

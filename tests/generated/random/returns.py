@@ -7,10 +7,9 @@ failure, both verdicts are allowed.
 from collections import defaultdict
 from collections.abc import Hashable, Iterator
 
-from spans import FOREVER, SECOND, Spans, between, union
-
 from capture import FETCH, SHARE_FETCH, Capture
 from cluster import ACCURACY, Cluster
+from spans import FOREVER, SECOND, Spans, between, union
 
 # A client that is silent for so long has not come back. A shorter silence than a moment is none.
 PATIENCE, MOMENT = 50 * SECOND, 5 * SECOND

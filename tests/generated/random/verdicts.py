@@ -15,6 +15,7 @@ from changes import (
     own_topics,
     voters_of,
 )
+from cluster import ACCURACY, Cluster
 from ids import Ids
 from read_back import count_miscopied, is_complete, keeps_everything
 from recording import ACKED, Json, Period, Sent, has_transactions
@@ -22,8 +23,6 @@ from remarks import Remarks
 from returns import Returns
 from service import Service, longest
 from spans import ALWAYS, FOREVER, MS, SECOND, Spans, between, lasting, union
-
-from cluster import ACCURACY, Cluster
 
 EXIT_CODES = {"pass": 0, "fail": 1, "inconclusive": 4}
 QUEUE_FULL = -184

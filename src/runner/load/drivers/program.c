@@ -3,13 +3,13 @@
  *
  * A program that has ended by itself stays CLIENT_RUNNING, so that nothing starts it again but an action that names it.
  */
+#include "model/plan/program.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/utf8.h"
 #include "model/cluster/command_environment.h"
 #include "model/kafka/log_cause.h"
-#include "model/plan/program.h"
 #include "model/run/bootstrap_failure.h"
 #include "model/run/line_weight.h"
 #include "runner/load/client.h"

@@ -124,7 +124,8 @@ TEST(each_error_class_of_java_and_kafka_python_is_explained)
 	size_t n = 0;
 
 	ck_assert_int_eq(
-		file_read("tests/unit/cli/help/client_errors.txt", FILE_MOST, &list, &e), 0);
+		file_read("tests/unit/cli/help/client_errors.txt", FILE_MOST, &list, &e),
+		0);
 	for (const char *p = strchr(strbuf_text(&list), '\n'); p && p[1];
 	     p = strchr(p + 1, '\n'), n++) {
 		char name[80], code[8];
