@@ -81,7 +81,11 @@ phases:
     do: [refuse-writes, fail-database: "postgres, insistent, slow, mariadb, cache"]
     for: 7s
     expect: [isr: {topic: a, full: true}]
-  - {name: lost responses, do: [lose-responses: kafka1], for: 4s}
+  - name: lost responses
+    do:
+      - lose-responses: kafka1
+      - command: {run: "cd $seen; until ls app.waiting spared.waiting host.waiting >/dev/null 2>&1; do sleep 0.1; done", timeout: 25s}
+    for: 4s
   - name: hang
     do:
       - restart-application: {hang: 2s, evict: true, except: spared}
