@@ -333,13 +333,20 @@ static void former_service_merge(struct former_service *s, const struct ynode *s
 	s->is_partial |= ynode_get(service, "env_file") || ynode_get(service, "extends");
 }
 
+static char former_variable_letter(char c)
+{
+	if (c == '.')
+		return '_';
+	return (char)toupper((unsigned char)c);
+}
+
 /* By the variable of Bitnami's image or of the others; nullptr: it is not set. */
 static const char *former_setting(const struct former_service *s, const char *key)
 {
 	SCOPED(text_free) char *name = xstrdup(key);
 
 	for (char *c = name; *c; c++)
-		*c = *c == '.' ? '_' : (char)toupper((unsigned char)*c);
+		*c = former_variable_letter(*c);
 	SCOPED(text_free) char *bitnami = xasprintf("KAFKA_CFG_%s", name);
 	SCOPED(text_free) char *usual = xasprintf("KAFKA_%s", name);
 
