@@ -21,7 +21,8 @@ copy() { cp -R "$applications/$1/." "$applications/stores/kafka.yaml" . && print
 
 # prepare PROJECT : fills the current folder, and sets `options`
 prepare() {
-	options=("${api[@]}")
+	options=("${api[@]}") written_by_program=
+	[ "$1" != kafka-go ] || written_by_program=stored
 	case $1 in
 	bank) copy bank 'RELAY=relay careful' 'FIRST=billing once' SECOND=projection && "$applications/databases.sh" postgres ;;
 	deployment) copy deployment && options=("${services[@]}" "${records[@]}") ;;
