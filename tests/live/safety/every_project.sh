@@ -82,7 +82,7 @@ readonly all=bank,deployment,desktop,documents,readers,stores,steps,shapes,desig
 IFS=, read -ra projects <<<"${PROJECTS:-$all}"
 for each in "${projects[@]}"; do
 	mkdir "$work/$each-folder" && cd "$work/$each-folder" && prepare "$each" >/dev/null || exit 3
-	sed -i -E 's#(["[ ]\.[^":]*:/[^":]*):ro#\1#g' ./*.yaml
+	sed -i -E 's#(["[ ]\.[^":]*:/[^":]*):ro#\1:rw#g' ./*.yaml
 	secrets=(MADEUP2setup) && options+=(--setup 'ADMIN_TOKEN=MADEUP2setup true')
 	# Without requests there is no header.
 	[ "$each" = cures ] || { secrets+=(MADEUP1bearer) && options+=(--header 'Authorization: Bearer MADEUP1bearer'); }
