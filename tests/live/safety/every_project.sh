@@ -35,7 +35,7 @@ prepare() {
 	stores) prepare_stores stores 'worker.py billing retry invoices' 'worker.py shipping retry отправки' &&
 		cp -R "$work/stores-project/." . && options=("${services[@]}" "${records[@]}") ;;
 	steps) copy steps && options=(--compose kafka.yaml --compose cold.yaml "${records[@]}") ;;
-	shapes) copy shapes && mkdir journal && options=(--compose confluent.yaml --image "$kafka" "${records[@]}") ;;
+	shapes) copy shapes && options=(--compose confluent.yaml --image "$kafka") ;;
 	designs)
 		copy designs API=outbox BILLING=bill-once && "$applications/databases.sh" postgres &&
 			"$applications/compile.sh" "$applications/designs" "$PWD" spring && options=(--url http://api:8080/orders --body '{"id": "{id}"}')
@@ -85,7 +85,7 @@ for each in "${projects[@]}"; do
 	sed -i -E 's#(["[ ]\.[^":]*:/[^":]*):ro#\1:rw#g' ./*.yaml
 	secrets=(MADEUP2setup) && options+=(--setup 'ADMIN_TOKEN=MADEUP2setup true')
 	# Without requests there is no header.
-	[ "$each" = cures ] || { secrets+=(MADEUP1bearer) && options+=(--header 'Authorization: Bearer MADEUP1bearer'); }
+	[[ $each == @(cures|shapes) ]] || { secrets+=(MADEUP1bearer) && options+=(--header 'Authorization: Bearer MADEUP1bearer'); }
 
 	start "$each" --rehearse
 	await_first_phase && write_into_mounts >/dev/null

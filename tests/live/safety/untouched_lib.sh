@@ -5,7 +5,7 @@ applications=$top/tests/data/applications
 export CI=true GITHUB_ACTIONS=true GITHUB_STEP_SUMMARY=$work/summary.out
 
 # Names, owners, modes, times and contents. `written_by_program` is where the user's own program on this machine writes.
-fingerprint() { find . -mindepth 1 -path "./${written_by_program:-}" -prune -o ! -name kchaos-check.yaml -printf '%p %U %m %T@\n' -type f -exec cksum {} + | sort; }
+fingerprint() { find . -mindepth 1 -path "./${written_by_program:-none}" -prune -o ! -name kchaos-check.yaml -printf '%p %U %m %T@\n' -type f -exec cksum {} + | sort; }
 is_untouched() { fingerprint | diff "$work/before" - | sed -n '1,10s/^/# /p'; }
 has_no_secret() { ! sed 's/^/# /' <(grep -rsIil madeup "$work/$1" "$work"/*.{out,err} kchaos-check.yaml) | grep .; }
 is_gone() { nothing_left && [ -z "$(docker ps -aq --filter "label=io.kchaos.project=$project")" ]; }

@@ -129,6 +129,7 @@ LOOP_TEST(a_run_whose_faults_were_left_out_does_not_pass, 2)
 	(void)fake_phase(&judged_run, "partition", 30000, 30000);
 	end = &judged_run.run.timeline.at[judged_run.run.timeline.len - 1];
 	free(end->text);
+	fact_release(&end->fact);
 	event_set_fact(end, FACT(LEFT_OUT, "no helper image"));
 	(void)fake_phase(&judged_run, "last", 30000, 32000);
 	fake_action(&judged_run, _i ? "kill" : "wait", 1, 30010, 30020);
