@@ -1,6 +1,5 @@
 # kchaos - see `make help`. Needs GNU make, a C23 compiler (compose/host/compiler.sh) and pkg-config.
 
-CC      ?= cc
 MODE    ?= release
 PREFIX  ?= /usr/local
 DESTDIR ?=
@@ -17,6 +16,12 @@ MALLOC  := GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=1000
 PKG_CONFIG := compose/host/pkg-config.sh
 COMPILER   := compose/host/compiler.sh
 llvm        = $(shell $(COMPILER) --llvm $(1))
+
+# Without CC, the first compiler that is new enough. `install` begins with that of the build, because sudo has another PATH.
+ifneq ($(filter default undefined,$(origin CC)),)
+BUILT_BY := $(if $(filter install,$(MAKECMDGOALS)),$(shell cat $(OBJECTS)/compiler 2>/dev/null))
+CC      := $(or $(shell $(COMPILER) --find '$(BUILT_BY)' 2>/dev/null),cc)
+endif
 
 # What Linux has on top of POSIX stays in os_linux.c; elsewhere, and by PORTABLE=1 on Linux, too, kchaos is built without.
 OS      := $(if $(PORTABLE),portable,$(if $(filter Linux,$(SYSTEM)),linux,portable))
@@ -194,12 +199,14 @@ $(BUILDID): FORCE
 	$(Q)mkdir -p $(@D); text=$$(src/packaging/build-id.sh --source) && \
 	  { printf '%s\n' "$$text" | cmp -s - $@ || printf '%s\n' "$$text" > $@; }
 
-# Rebuild everything when the flags change, and only then. One unknown module would empty pkg-config's whole answer.
+# Rebuild everything when the compiler or the flags change, and only then. One unknown module would empty pkg-config's whole answer.
+CC_PATH  = $(strip $(shell command -v $(firstword $(CC)) || echo $(firstword $(CC))) $(wordlist 2,$(words $(CC)),$(CC)))
+STAMP    = '$(subst ','\'',$(CC_PATH) $(CFLAGS_ALL))'
 $(OBJECTS)/flags: FORCE
 	$(Q)for module in $(PKGS); do $(PKG_CONFIG) --exists $$module || \
 	  { echo "make: pkg-config does not find the library $$module; next step: make setup" >&2; exit 3; }; done
-	$(Q)mkdir -p $(@D); echo '$(subst ','\'',$(CC) $(CFLAGS_ALL))' | cmp -s - $@ || \
-	  { CC='$(CC)' $(COMPILER) && echo '$(subst ','\'',$(CC) $(CFLAGS_ALL))' > $@; }
+	$(Q)mkdir -p $(@D); echo $(STAMP) | cmp -s - $@ || \
+	  { CC='$(CC)' $(COMPILER) && echo '$(CC_PATH)' > $(@D)/compiler && echo $(STAMP) > $@; }
 FORCE:
 
 ifdef RDKAFKA

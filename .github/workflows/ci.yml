@@ -1,5 +1,5 @@
 # What .ci/run cannot show without an image registry or a Mac: README's two commands, by an ordinary user with the
-# images of Apache and Confluent, and the build on macOS. Pull requests are also linted.
+# images of Apache and Confluent, the action, and the build on macOS. Pull requests are also linted.
 name: ci
 
 on:
@@ -28,7 +28,7 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version-file: .python-version
-      - run: sudo compose/host/packages.sh build
+      - run: sudo compose/host/packages.sh base
       - run: compose/host/compiler.sh --install "$RUNNER_TEMP/gcc" >>"$GITHUB_PATH"
       - run: make run
       - run: sudo env PATH="$PATH" compose/host/packages.sh test
@@ -38,6 +38,18 @@ jobs:
         with:
           name: runs-${{ strategy.job-index }}
           path: runs/
+
+  action:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-latest, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/kchaos
+        with: {scenario: minority-outage, options: --repeat 2, release: none}
 
   # Other versions of clang-format and clang-tidy have other findings.
   lint:
@@ -54,7 +66,7 @@ jobs:
         with:
           fetch-depth: 0
       - uses: mamba-org/setup-micromamba@v3
-      - run: compose/host/packages.sh build
+      - run: compose/host/packages.sh base
       - run: compose/host/compiler.sh --install "$RUNNER_TEMP/gcc" >>"$GITHUB_PATH"
       - name: Install Python, Node.js, Java and Maven
         run: |

@@ -44,7 +44,7 @@ jobs:
       - name: Name this release in the job that init writes
         run: |
           sed -i "s|<owner>/<name>\(.*\)@main|$GITHUB_REPOSITORY\1@$GITHUB_REF_NAME|" docs/ci/github.yml
-      - run: compose/host/packages.sh build engine page
+      - run: compose/host/packages.sh base engine page
       - uses: mamba-org/setup-micromamba@v3
       - run: compose/host/compiler.sh --install "$RUNNER_TEMP/gcc" >>"$GITHUB_PATH"
       - run: make archive container

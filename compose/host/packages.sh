@@ -60,7 +60,9 @@ xz-utils              xz                      xz
 zlib1g-dev            zlib-devel              zlib
 '
 
+readonly compiler=${0%/*}/compiler.sh
 missing=()
+lacks_compiler=
 
 say() { printf 'packages: %s\n' "$*" >&2; }
 
@@ -101,7 +103,7 @@ need_node() {
 # need_llvm TOOL
 need_llvm() {
 	local command
-	command=$("${0%/*}/compiler.sh" --llvm "$1")
+	command=$("$compiler" --llvm "$1")
 	need "$command" has "$command"
 }
 
@@ -148,8 +150,8 @@ fuzzer_runtime() { compgen -G "$("$1" -print-resource-dir)/lib/*/libclang_rt.fuz
 
 c_headers() { cc -E - <<<'#include <stdio.h>'; }
 
-# On Linux librdkafka is downloaded and built (src/packaging/librdkafka.sh), elsewhere it is the system's.
-group_build() {
+# All for a build but its compiler. On Linux librdkafka is downloaded, and built with any cc; elsewhere it is the system's.
+group_base() {
 	need make has make
 	need gcc has cc
 	need libc6-dev c_headers
@@ -163,6 +165,22 @@ group_build() {
 	else
 		libraries librdkafka-dev:rdkafka
 	fi
+}
+
+# No package replaces a CC that the user has named. In a new container, apt knows no packages before an update.
+group_compiler() {
+	local package=
+	if "$compiler" 2>/dev/null; then return; fi
+	if [ -z "${CC:-}" ]; then
+		if has apt-get && is_root; then apt-get -q update >/dev/null 2>&1 || true; fi
+		package=$("$compiler" --package)
+	fi
+	if [ -n "$package" ]; then missing+=("$package"); else lacks_compiler=yes; fi
+}
+
+group_build() {
+	group_base
+	group_compiler
 }
 
 group_unit() { libraries check:check; }
@@ -227,7 +245,7 @@ group_coverage() {
 
 group_fuzz() {
 	local clang
-	clang=$("${0%/*}/compiler.sh" --llvm clang)
+	clang=$("$compiler" --llvm clang)
 	need_llvm clang
 	need "libclang-rt${clang#clang}-dev" fuzzer_runtime "$clang"
 }
@@ -407,6 +425,7 @@ main() {
 		"group_$group"
 	done
 	if [ ${#missing[@]} -gt 0 ]; then install; fi
+	if [ -n "$lacks_compiler" ]; then "$compiler"; fi
 }
 
 main "$@"

@@ -62,7 +62,7 @@ install_release() {
 
 step_download() {
 	local release=${INPUT_RELEASE:-$(own_release)} folder
-	[ "$(uname -s)" = Linux ] || fail 3 "this action needs Linux with Docker: set 'runs-on: ubuntu-24.04'"
+	[ "$(uname -s)" = Linux ] || fail 3 "this action needs Linux with Docker: set 'runs-on: ubuntu-latest'"
 	rm -rf "$prefix"
 	output prefix "$prefix"
 	echo "$prefix/bin" >>"$GITHUB_PATH"
@@ -78,14 +78,18 @@ step_download() {
 	output cache-key "$(cache_key)"
 }
 
+provide() { "$sources/compose/host/packages.sh" "$1" || sudo -n "$sources/compose/host/packages.sh" "$1"; }
+
+# The compiler is the runner's own, or else from apt, or else from conda-forge. The job's CC is meant for its own code.
 step_build() {
-	local packages=("$sources/compose/host/packages.sh" build) compiler=$sources/compose/host/compiler.sh folder
+	local compiler=$sources/compose/host/compiler.sh folder
 	[ ! -x "$prefix/bin/kchaos" ] || return 0
-	"${packages[@]}" || sudo -n "${packages[@]}" || fail 3 "packages for the build are missing: install those named above, or set 'release'"
-	if ! "$compiler" 2>/dev/null; then
+	"$compiler" 2>/dev/null || unset CC
+	provide base || fail 3 "packages for the build are missing: install those named above, or set 'release'"
+	if ! provide compiler; then
 		folder=$("$compiler" --install "$RUNNER_TEMP/kchaos-gcc") ||
 			fail 3 "this runner's compiler is too old, and no newer one could be installed: see the lines above, or set 'release'"
-		export PATH=$folder:$PATH CC=cc
+		PATH=$folder:$PATH
 	fi
 	make -C "$sources" -j"$(nproc)" archive || fail 3 "kchaos could not be built: see the lines above, or set 'release'"
 	unpack "$sources/build/package/$archive"

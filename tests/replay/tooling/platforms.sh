@@ -1,5 +1,6 @@
 #!/bin/bash
-# README's commands on macOS, Fedora and WSL2, with fakes for what those systems have; and how much a build prints.
+# README's commands on macOS, Ubuntu, Fedora and WSL2, and the action's build on GitHub's runners, with fakes for what those
+# systems have; and how much a build prints.
 # shellcheck disable=SC2016,SC2317 # texts for the shell of the fakes; check calls the functions
 set -uo pipefail
 # shellcheck source=tests/replay/lib/machine_lib.sh
@@ -17,10 +18,10 @@ for script in src/runner/report/html/uplot.sh src/packaging/{build-id,embed,libr
 	chmod +x "$clone/$script"
 done
 
-# make_there ARGUMENT... : without a variable, as under sudo
+# make_there ARGUMENT... : without a variable, as under sudo. OWN_PATH comes first on the PATH.
 make_there() {
 	: >"$work/calls"
-	env -i PATH="$work/bin" "$(type -P make)" -C "$clone" --no-print-directory -f "$top/Makefile" "$@" >"$work/said" 2>&1
+	env -i PATH="${OWN_PATH:+$OWN_PATH:}$work/bin" "$(type -P make)" -C "$clone" --no-print-directory -f "$top/Makefile" "$@" >"$work/said" 2>&1
 	rc=$?
 }
 
@@ -74,8 +75,108 @@ PYTHONPATH=$work/site BUILD=$work/bin "$top/tests/run.sh" test >"$work/said" 2>&
 rc=$?
 check "the others count as skipped" said 0 "*3 passed, 0 failed, $scripts skipped"
 
+# ---- Ubuntu, whose cc is too old ----
+
+old='[ "$1" != -std=c23 ]'
+new='while [ $# -gt 1 ]; do [ "$1" != -o ] || { echo "#!/bin/sh" >"$2" && chmod +x "$2"; }; shift; done'
+
+# ubuntu PACKAGE... : with all libraries, and an apt that knows these compilers
+ubuntu() {
+	machine Linux apt-get make curl pkg-config
+	real touch cmp chmod install
+	fake cc "$old"
+	fake clang "$old"
+	fake apt-cache "for name in $*; do echo \$name - a compiler; done"
+	rm -rf "$clone/build"
+}
+compilers() { sed -n 's/ .* -o build.*//p' "$work/calls" | sort -u | xargs; }
+
+ubuntu clang-18 clang-19 clang-20
+there compose/host/packages.sh build
+check "make setup names the newest clang that apt has" said 3 '*sudo apt-get install -y --no-install-recommends clang-20'
+make_there all
+check "so does make" said 2 '*cc is missing or too old*install the package clang-20*'
+fake clang-20 "$new"
+there compose/host/packages.sh build
+check "with it, nothing is missing" said 0 ''
+make_there all
+check "and make finds it" test "$rc $(compilers)" = '0 clang-20'
+fake gcc-16 "$new"
+make_there all
+check "GCC comes before clang" test "$rc $(compilers)" = '0 gcc-16'
+make_there CC=clang all
+check "a CC that is too old is not replaced in silence" said 2 '*clang is missing or too old*omit CC, and make takes gcc-16*'
+
+mkdir "$clone/docs" "$work/own"
+cp -R "$top"/{scenarios,README.md,CHANGELOG.md} "$clone/"
+cp -R "$top"/compose/{*.yaml,shop,image,connect} "$clone/compose/"
+make_there CC=clang-20 all
+make_there install DESTDIR="$work/root"
+check "make install compiles nothing after make CC=clang-20" test "$rc:$(compilers)" = 0:
+ubuntu
+printf '#!/bin/sh\necho "own $*" >>%s\n%s\n' "$work/calls" "$new" | install /dev/stdin "$work/own/cc"
+OWN_PATH=$work/own make_there all
+touch "$clone/src/cli/main.c"
+make_there install DESTDIR="$work/root"
+check "it has the compiler of the build, although sudo's PATH lacks it" test "$rc $(compilers)" = '0 own'
+rm "$work/own/cc"
+fake clang-19 "$new"
+make_there install DESTDIR="$work/root"
+check "and finds another if that is gone" test "$rc $(compilers)" = '0 clang-19'
+
+ubuntu clang-15
+there compose/host/packages.sh build
+check "where apt has none, make setup names another way" said 3 '*too old*compiler.sh --install DIR*'
+
+# ---- GitHub's runners, without a release ----
+
+mkdir -p "$clone/.github" "$work/kchaos/bin"
+cp -R "$top/.github/actions" "$clone/.github/"
+echo '#!/bin/sh' | install /dev/stdin "$work/kchaos/bin/kchaos"
+
+# runner MACHINE PACKAGE... : its make only notes the compiler that it finds
+runner() {
+	ubuntu "${@:2}"
+	real nproc
+	rm -rf "$work/temp" && mkdir -p "$work/temp" "$clone/build/package"
+	tar -C "$work" -czf "$clone/build/package/kchaos-linux-$1.tar.gz" kchaos
+	fake uname "if [ \$1 = -m ]; then echo $1; else echo Linux; fi"
+	fake id 'echo ${AS:-501}'
+	fake sudo 'shift; AS=0 exec "$@"'
+	fake apt-get 'for name; do case $name in clang-*) cp "$HOME/bin/curl" "$HOME/bin/$name" ;; esac; done'
+	fake make 'echo "built with ${CC:-$(command -v $("$2/compose/host/compiler.sh" --find))}"'
+}
+
+# action_builds [NAME=VALUE...]
+action_builds() {
+	: >"$work/calls"
+	env -i PATH="$work/bin" HOME="$work" RUNNER_TEMP="$work/temp" GITHUB_OUTPUT="$work/temp/output" "$@" \
+		"$clone/.github/actions/kchaos/action.sh" build >"$work/said" 2>&1
+	rc=$?
+}
+
+runner x86_64 clang-22
+fake clang-22
+action_builds CC=cc
+check "on ubuntu-latest the action takes the runner's clang, whatever CC the job has" said 0 'built with */clang-22'
+check "and installs nothing" not called '^sudo'
+runner aarch64 clang-18 clang-19
+action_builds
+check "on ubuntu-24.04-arm it takes that of apt" said 0 '*installing clang-19*built with */clang-19'
+runner x86_64 clang-15
+fake conda 'mkdir -p "$5/bin" && cp "$HOME/bin/curl" "$5/bin/x86_64-conda-linux-gnu-gcc"'
+action_builds
+check "on ubuntu-22.04 it takes the GCC of conda-forge" said 0 '*built with */kchaos-gcc/bin/cc'
+runner aarch64 clang-15
+action_builds
+check "with none of them, it asks for a release" said 3 "*::error*no newer one could be installed*set 'release'"
+
 # ---- Fedora ----
 
+machine Linux dnf make curl pkg-config
+fake cc "$old"
+there compose/host/packages.sh build
+check "dnf is asked for clang if cc is too old" said 3 '*sudo dnf install -y clang'
 machine Linux dnf gnuplot xmllint python3
 fake fc-list 'echo DejaVuSans.ttf'
 there compose/host/packages.sh writeup
