@@ -1,8 +1,8 @@
 # For .gitlab-ci.yml. Set the CI/CD variable KCHAOS_IMAGE to the container image of a kchaos release.
 # The nodes can be reached only on the machine of the Docker daemon, so kchaos runs in a container there.
 kafka-outages:
-  image: docker:28
-  services: ["docker:28-dind"]
+  image: docker:29
+  services: ["docker:29-dind"]
   variables:
     DOCKER_HOST: tcp://docker:2376
     DOCKER_TLS_CERTDIR: /certs

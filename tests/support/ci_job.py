@@ -6,6 +6,7 @@
 
 Commands run as they stand. Only what GitHub's own actions and the runners do is imitated; anything unknown is an error.
 The environment stands for the repository's variables and secrets. With FROM_FORK=1 there are none, as for a pull request from a fork.
+JOB_REF is pull/NUMBER, or heads/BRANCH for a push. A job restores only what it has cached for that, or for the branch main.
 """
 
 import os
@@ -21,6 +22,7 @@ from typing import Any
 import yaml  # type: ignore[import-untyped]
 
 Step = dict[str, Any]
+REF = os.environ.get("JOB_REF", "pull/1")
 
 
 def read_yaml(path: Path) -> dict[str, Any]:
@@ -60,10 +62,12 @@ def imitate(action: str, inputs: dict[str, str], store: Path) -> None:
             subprocess.run(clone, check=True, capture_output=True)
             subprocess.run(["git", "-C", inputs["path"], "remote", "set-url", "origin", origin], check=True)
     elif action == "actions/cache/restore@v6":
-        if (store / "cache" / inputs["key"]).exists():
-            shutil.copytree(store / "cache" / inputs["key"], inputs["path"])
+        for cached in (store / "cache" / ref / inputs["key"] for ref in (REF, "heads/main")):
+            if cached.exists():
+                shutil.copytree(cached, inputs["path"])
+                break
     elif action == "actions/cache/save@v6":
-        shutil.copytree(inputs["path"], store / "cache" / inputs["key"])
+        shutil.copytree(inputs["path"], store / "cache" / REF / inputs["key"])
     else:
         assert action == "actions/upload-artifact@v7", action
         folder, *excluded = inputs["path"].strip().splitlines()
@@ -118,7 +122,10 @@ def run_steps(steps: list[Step], context: dict[str, str], store: Path) -> int:
     return code
 
 
-def run_github(workflow: dict[str, Any], store: Path) -> int:
+def run_github(workflow: dict[Any, Any], store: Path) -> int:
+    if REF.startswith("heads/"):
+        events = workflow[True]  # PyYAML reads `on` as a truth value
+        assert REF.removeprefix("heads/") in events["push"]["branches"], "this push starts no job"
     (job,) = workflow["jobs"].values()
     with tempfile.TemporaryDirectory() as temp:
         os.environ.update(RUNNER_TEMP=temp, GITHUB_PATH=f"{temp}/path", GITHUB_ACTIONS="true")

@@ -14,7 +14,7 @@ inputs:
   release:
     description: >-
       The URL of a folder with the archives and SHA256SUMS, or `none` to build from the action's sources.
-      By default it is the release of the action's tag; without one, kchaos is built once and cached.
+      By default it is the release of the action's tag; without one, kchaos is built and cached.
   artifact:
     description: The name of the uploaded run directory. By default it is unique.
   logs:
@@ -28,7 +28,7 @@ outputs:
     description: 0 passed, 1 failed, 2 wrong input, 3 could not run, 4 inconclusive.
     value: ${{ steps.run.outputs.exit-code }}
   directory:
-    description: The run directory, with report.html, results.json and junit.xml.
+    description: The folder of the run or series, with report.html and junit.xml.
     value: ${{ steps.run.outputs.directory }}
 
 runs:

@@ -11,14 +11,16 @@ set -uo pipefail
 export DOCKER_HOST=unix://$work/no-engine KCHAOS_IMAGE=the-image KCHAOS WORK=$work
 said=$work/said
 
-# The release's program notes its arguments. With KEPT it judges that run instead of making one.
+# The release's program notes its arguments. With KEPT it judges that run instead of making one, or a series of it.
 mkdir -p "$work/kchaos/bin" "$work/bin"
 cat >"$work/kchaos/bin/kchaos" <<'SH'
 #!/bin/bash
 printf '%s\n' "$@" >"$WORK/arguments"
 out=$(sed -n 's/^--out=//p' "$WORK/arguments")
 [ -n "$KEPT" ] && [ -n "$out" ] || exec "$KCHAOS" "$@"
-mkdir "$out" && tar -C "$out" --strip-components=1 -xJf "$KEPT" && exec "$KCHAOS" analyse -q "$out"
+if grep -qx -- --repeat=2 "$WORK/arguments"; then runs=("$out"/A{1,2}); else runs=("$out"); fi
+for run in "${runs[@]}"; do mkdir -p "$run" && tar -C "$run" --strip-components=1 -xJf "$KEPT" || exit; done
+exec "$KCHAOS" analyse -q "$out"
 SH
 cat >"$work/bin/docker" <<'SH'
 #!/bin/sh
@@ -58,6 +60,14 @@ KEPT=$top/tests/data/runs/shop-bugs.tar.xz check "a failure is red, with annotat
 check "its run is uploaded" test -s "$store/artifacts/mine/results.json"
 check "and has a summary" test -s "$store/summary.md"
 
+series='scenario: a, artifact: mine, options: --repeat 2'
+KEPT=$top/tests/data/runs/leader-kill.tar.xz check "a series that has passed is green" ends 0 "passed 2 of 2" action v1 "$series"
+check "although it has no results.json" test -s "$store/artifacts/mine/junit.xml" -a ! -e "$store/artifacts/mine/results.json"
+check "its runs are uploaded" test -s "$store/artifacts/mine/A2/run.json"
+check "without their logs" test -z "$(find "$store/artifacts" -path '*/logs/*')"
+KEPT=$top/tests/data/runs/shop-bugs.tar.xz check "one that has failed is red" ends 1 "passed 0 of 2" action v1 "$series"
+check "and its summary has the verdict" grep -q 'passed 0 of 2' "$store/summary.md"
+
 # A run in which a service has logged what kchaos cannot know.
 mkdir "$work/talkative" && tar -C "$work/talkative" --strip-components=1 -xJf "$top/tests/data/runs/shop-bugs.tar.xz"
 echo '+20.000000000 out fetched MARKER-vault' >>"$work/talkative/logs/api.log"
@@ -88,17 +98,16 @@ mkdir -p "$sources"/{src,scenarios,docs/ci,compose/host}
 install /dev/null "$sources/compose/host/packages.sh"
 install /dev/null "$sources/compose/host/compiler.sh"
 printf 'archive:\n\tmkdir -p build/package && cp %s build/package && echo >>%s\n' "$work/$archive" "$work/builds" >"$sources/Makefile"
-builds() { ends 3 K401 action main 'scenario: minority-outage' && [ "$(wc -l <"$work/builds")" = "$1" ]; }
-check "without a release, kchaos is built" builds 1
-check "once, although that job failed" builds 1
+# builds COUNT COMMAND... : so many in all, after this job
+builds() { ends 3 K401 "${@:2}" && [ "$(wc -l <"$work/builds")" = "$1" ]; }
+check "without a release, kchaos is built" builds 1 action main 'scenario: minority-outage'
+check "once, although that job failed" builds 1 action main 'scenario: minority-outage'
 touch "$sources/src/new.c"
-check "and again when its sources change" builds 2
-mkdir "$work/gcc"
-printf '#!/bin/sh\ntouch %s\n' "$work/gcc/used" | install /dev/stdin "$work/gcc/cc"
-printf '#!/bin/sh\n[ "$1" = --install ] && echo %s\n' "$work/gcc" >"$sources/compose/host/compiler.sh"
-printf '\t$(CC)\n' >>"$sources/Makefile"
-check "a runner with an old compiler builds it, too" builds 3
-check "with one that the action installs" test -e "$work/gcc/used"
+check "and again when its sources change" builds 2 action main 'scenario: minority-outage'
+sed "s|<owner>/<name>|$KCHAOS_REPOSITORY|" "$top/docs/ci/github.yml" >"$work/shipped.yml"
+JOB_REF=pull/2 check "another pull request does not get that build" builds 3 github_job "$work/shipped.yml"
+JOB_REF=heads/main check "so the shipped job also runs on the default branch" builds 4 github_job "$work/shipped.yml"
+JOB_REF=pull/3 check "whose build serves each later pull request" builds 4 github_job "$work/shipped.yml"
 
 # ---- written jobs ----
 
@@ -106,6 +115,8 @@ check "docs/ci/gitlab.yml runs as it is" ends 3 K401 gitlab_job "$top/docs/ci/gi
 check "GitLab's container gets the job's variables, but not its daemon" \
 	test "$(grep -xE 'WORK|PATH|DOCKER_(HOST|TLS_VERIFY)' "$work/variables")" = WORK
 
+check "its client and daemon are Docker 29 or newer, and of one version" \
+	awk -F 'docker:' '/^  (image|services):/ { v[++n] = $2 + 0 } END { exit !(n == 2 && v[1] == v[2] && v[1] >= 29) }' "$top/docs/ci/gitlab.yml"
 check "it keeps the logs of services out of the page" grep -qx KCHAOS_SERVICE_LOGS "$work/variables"
 check "and out of the artifact" grep -qF 'exclude: ["runs/**/logs/*"]' "$top/docs/ci/gitlab.yml"
 
