@@ -37,6 +37,19 @@ assert {e.tag for e in root.iter()} <= known
 PY
 }
 
+# times_add_up FILE... : GitLab takes the sum of the cases for the length of the run, and Jenkins that of the suites.
+times_add_up() {
+	python3 - "$@" <<'PY'
+import sys, xml.etree.ElementTree as X
+def ms(e): return round(1000 * float(e.get("time")))
+for file in sys.argv[1:]:
+    root = X.parse(file).getroot()
+    for whole in root, *root:
+        parts = [ms(part) for part in whole if part.tag in ("testsuite", "testcase")]
+        assert sum(parts) == ms(whole) and min(parts, default=0) >= 0, (file, whole.get("name"), ms(whole), parts)
+PY
+}
+
 # prove reads it without a complaint, and fails it only for a point that is not ok.
 proved() {
 	local want=PASS
@@ -86,6 +99,7 @@ PY
 formats() {
 	check "JUnit XML of $1 is valid" valid "${@:2}"
 	check "JUnit XML of $1 counts what it holds" counted
+	check "JUnit XML of $1 has times that add up" times_add_up "$work/report"
 	check "TAP of $1 has the points it plans" points "${@:2}"
 	check "CSV of $1 has whole rows" cells "${@:2}"
 }
@@ -94,6 +108,7 @@ skips_nothing() { report "$1" "$golden/hostile" && ! grep -E '<skipped|[^\\]# SK
 for format in junit tap; do check "no name makes a test skipped in $format" skips_nothing $format; done
 formats "the sample of the kept runs in one, with one of them twice" "${runs[@]}" "${runs[0]}"
 check "JUnit XML of each kept run is valid" xmllint --quiet --noout --schema "$golden/junit.xsd" "${reports[@]/%//en.junit}"
+check "and has times that add up" times_add_up "${reports[@]/%//en.junit}"
 report junit "$golden/hostile"
 check "the schema refuses a case without a name" refused
 

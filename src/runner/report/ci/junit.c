@@ -2,7 +2,8 @@
  * junit.c - a run as JUnit XML for build servers.
  *
  * Readers differ in which elements they show, so the text of a failure is complete. Some readers count only the
- * first case of those with equal classname and name, so these are unique in the file.
+ * first case of those with equal classname and name, so these are unique in the file. GitLab adds up the times of the
+ * cases and Jenkins those of the suites, so both are shares of the run's time, in whole milliseconds.
  */
 #include "base/clock.h"
 #include "base/mem.h"
@@ -23,6 +24,8 @@ struct junit {
 	struct strbuf *out;
 	char **names; /* of the cases written so far, with their classes */
 	size_t n_names;
+	int64_t left_ms; /* of the open suite, for its remaining cases */
+	size_t left_cases;
 };
 
 /* One suite: the expectations of a phase, or of the whole run. */
@@ -67,15 +70,35 @@ static const char *run_name(const struct junit *j, const struct loaded_run *run)
 	return j->all->len == 1 ? run->run.header.plan.name : loaded_run_name(run);
 }
 
-static int64_t junit_suite_length(const struct suite *s)
+static int64_t junit_run_ms(const struct loaded_run *run)
 {
-	const struct findings *f = &s->run->f;
+	return (run->f.end_ns - run->f.begin_ns + NS_PER_MS / 2) / NS_PER_MS;
+}
 
-	if (s->phase < 0)
-		return f->end_ns - f->begin_ns;
-	if (!f->phases[s->phase].begun)
+/* Rounded down, so that the phases together are never longer than the run. */
+static int64_t junit_phase_ms(const struct suite *s)
+{
+	const struct phase_finding *p = &s->run->f.phases[s->phase];
+
+	return p->begun ? (p->end_ns - p->begin_ns) / NS_PER_MS : 0;
+}
+
+/* A suite has the time of its phase. The first one with cases has all the time that the later ones leave. */
+static int64_t junit_suite_ms(const struct suite *s)
+{
+	int64_t rest_ms = junit_run_ms(s->run);
+
+	if (junit_suite_counts(s).tests == 0)
 		return 0;
-	return f->phases[s->phase].end_ns - f->phases[s->phase].begin_ns;
+	for (struct suite other = {s->run, WHOLE_RUN};
+	     other.phase < (int)s->run->run.header.plan.n_phases; other.phase++) {
+		if (other.phase == s->phase || junit_suite_counts(&other).tests == 0)
+			continue;
+		if (other.phase < s->phase)
+			return junit_phase_ms(s);
+		rest_ms -= junit_phase_ms(&other);
+	}
+	return rest_ms > 0 ? rest_ms : 0;
 }
 
 /* Readers take a point for the end of a package's name. Caller frees. */
@@ -116,9 +139,11 @@ static void begin_case(struct junit *j, const struct suite *s, const char *name,
 {
 	const char *file = s->run->run.header.plan.file;
 	SCOPED(text_free) char *class = class_of(j, s);
+	int64_t share_ms = j->left_ms / (int64_t)j->left_cases--;
 
+	j->left_ms -= share_ms;
 	xml_tag(j->out, "    <testcase classname=\"%s\" name=\"%s\" time=\"%.3f\"", class,
-		junit_unique_name(j, class, name), ns_to_s(junit_suite_length(s)));
+		junit_unique_name(j, class, name), ns_to_s(share_ms * NS_PER_MS));
 	xml_attr(j->out, "file", file);
 	if (line > 0)
 		xml_tag(j->out, " line=\"%d\"", line);
@@ -212,11 +237,12 @@ static void properties(struct junit *j, const struct loaded_run *run)
 }
 
 static void junit_append_counts(struct junit *j, const struct junit_counts *t,
-				int64_t length_ns)
+				int64_t length_ms)
 {
 	xml_tag(j->out,
 		" tests=\"%zu\" failures=\"%zu\" errors=\"%zu\" skipped=\"%zu\" time=\"%.3f\"",
-		t->tests, t->failures, t->errors, t->skipped, ns_to_s(length_ns));
+		t->tests, t->failures, t->errors, t->skipped,
+		ns_to_s(length_ms * NS_PER_MS));
 }
 
 static void cases(struct junit *j, const struct suite *s)
@@ -269,7 +295,9 @@ static void suite(struct junit *j, const struct suite *s)
 		'\0'; /* UTC: the readers' schema has no zone */
 	xml_tag(j->out, "  <testsuite name=\"%s: %s\"", run_name(j, s->run),
 		plan_scope_name(&h->plan, s->phase));
-	junit_append_counts(j, &t, junit_suite_length(s));
+	j->left_ms = junit_suite_ms(s);
+	j->left_cases = t.tests;
+	junit_append_counts(j, &t, j->left_ms);
 	xml_tag(j->out, " timestamp=\"%s\">\n", wall);
 	if (s->phase == WHOLE_RUN)
 		properties(j, s->run);
@@ -308,7 +336,7 @@ static void junit_append_series(struct junit *j, enum verdict v)
 static void junit_begin_root(struct junit *j)
 {
 	struct junit_counts sum = {0};
-	int64_t length = 0;
+	int64_t length_ms = 0;
 	enum verdict of_series;
 
 	if (series_is_a_test(j->all, &of_series))
@@ -320,11 +348,11 @@ static void junit_begin_root(struct junit *j)
 			junit_count_result(&sum, &run->v.expect_result[k]);
 		if (run->v.len == 0)
 			junit_count_verdict(&sum, VERDICT_INCONCLUSIVE);
-		length += run->f.end_ns - run->f.begin_ns;
+		length_ms += junit_run_ms(run);
 	}
 	xml_tag(j->out, "<testsuites name=\"kchaos%s%s\"", j->all->len == 1 ? " " : "",
 		j->all->len == 1 ? run_name(j, j->all->runs) : "");
-	junit_append_counts(j, &sum, length);
+	junit_append_counts(j, &sum, length_ms);
 	strbuf_addstr(j->out, ">\n");
 }
 

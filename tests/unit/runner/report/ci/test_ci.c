@@ -109,9 +109,22 @@ TEST(each_expectation_is_a_case_of_its_phase)
 		 "timestamp=\"2026-11-22T04:10:25\">");
 	HAS(xml, "classname=\"minority-outage.outage\" name=\"outage: {at_most: 5s}\" "
 		 "time=\"60.000\"");
-	HAS(xml, "classname=\"minority-outage.whole run\" name=\"lost: 0\"");
+	HAS(xml,
+	    "classname=\"minority-outage.whole run\" name=\"lost: 0\" time=\"20.000\"");
 	HAS(xml, "observed 3.80 s ± 200 ms (checkout, payments/0, at +20.30 s)");
 	ck_assert_ptr_null(strstr(xml, "minority-outage: steady")); /* expects nothing */
+}
+
+TEST(cases_share_the_run_also_if_the_whole_run_has_none)
+{
+	own_expectations();
+	own[1].phase = own[0].phase;
+	k.f.end_ns += NS_PER_MS;
+	told_as(report_junit);
+	HAS(strbuf_text(&text), "name=\"outage: {at_most: 5s}\" time=\"40.000\"");
+	HAS(strbuf_text(&text), "name=\"lost: 0\" time=\"40.001\"");
+	HAS(strbuf_text(&text), "tests=\"0\" failures=\"0\" errors=\"0\" skipped=\"0\" "
+				"time=\"0.000\"");
 }
 
 TEST(a_failure_says_what_was_expected_observed_and_why)
