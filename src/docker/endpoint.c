@@ -85,7 +85,7 @@ static void address_split_parts(const char *rest, struct parts *out)
 {
 	size_t n = strcspn(rest, "/");
 	char *authority = xstrndup(rest, n), *host = strrchr(authority, '@'), *port;
-	const char *bracket;
+	char *bracket;
 
 	out->path = xstrdup(rest + n);
 	out->user = host ? xstrndup(authority, (size_t)(host - authority)) : xstrdup("");

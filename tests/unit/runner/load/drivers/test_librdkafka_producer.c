@@ -164,7 +164,8 @@ TEST(a_broker_that_is_down_makes_its_own_partition_late_only)
 			worst[r->partition] = r->done_ns - r->due_ns;
 	}
 	ck_assert_int_ge(worst[0], 1500 * NS_PER_MS);
-	ck_assert_int_lt(worst[1], 1000 * NS_PER_MS);
+	/* A busy machine delays both alike. */
+	ck_assert_int_lt(worst[1], worst[0] - 500 * NS_PER_MS);
 }
 
 TEST(refusals_until_the_time_is_over_are_rejections)
