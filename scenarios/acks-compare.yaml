@@ -22,6 +22,8 @@ cluster:
   compose: ../compose/dedicated-1c3b.yaml
   needs: {brokers: 3}
 
+accept: [{finding: few-voters}]    # on purpose
+
 topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 

@@ -24,6 +24,8 @@ cluster:
   compose: ../compose/dedicated-1c3b.yaml    # one node that only votes, three that only serve
   needs: {combined: 0}
 
+accept: [{finding: few-voters}]    # on purpose
+
 topics:
   payments: {partitions: 6, replication: 3, config: {min.insync.replicas: 2}}
 

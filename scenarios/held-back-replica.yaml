@@ -24,6 +24,8 @@ cluster:
   # How often the controller looks whether it may elect somebody who was not in sync.
   variables: {UNCLEAN_LEADER_ELECTION_INTERVAL_MS: 5000}
 
+accept: [{finding: few-voters}]    # on purpose
+
 topics:
   payments: {partitions: 1, replication: 3, config: {min.insync.replicas: 1}}
 

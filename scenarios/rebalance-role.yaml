@@ -20,6 +20,8 @@ cluster:
   needs: {combined: 0}
   variables: {AUTO_LEADER_REBALANCE: true, LEADER_IMBALANCE_CHECK_SECONDS: 2}
 
+accept: [{finding: few-voters}]    # on purpose
+
 topics:
   payments: {partitions: 1, replication: 3}
 

@@ -20,6 +20,8 @@ cluster:
   compose: ../compose/dedicated-1c3b.yaml
   needs: {combined: 0}
 
+accept: [{finding: few-voters}, {finding: unclean-election}, {finding: ignored-setting}]    # on purpose
+
 topics:
   payments: {partitions: 1, replication: 2, config: {min.insync.replicas: 1}}
 

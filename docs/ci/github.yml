@@ -16,4 +16,4 @@ jobs:
       - uses: actions/checkout@v7
       - uses: <owner>/<name>/.github/actions/kchaos@main
         with:
-          scenario: minority-outage
+          scenario: node-failures

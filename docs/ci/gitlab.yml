@@ -21,7 +21,7 @@ kafka-outages:
             -v "$PWD:$PWD" -w "$PWD" "${KCHAOS_IMAGE:?set it to the container image of kchaos}" "$@"
       }
     - |
-      kchaos run minority-outage --retry 2 -o runs/kchaos
+      kchaos run node-failures --retry 2 -o runs/kchaos
   artifacts:
     when: always
     expire_in: 4 weeks

@@ -152,6 +152,8 @@ enum code_kind {
 	X(NO_FREE_PORT, 317, MISTAKE, "this machine has no free port for a node")            \
 	X(SETTINGS_UNSEEN, 318, WARNING, "a node's settings cannot be read")                 \
 	X(KAFKA_PROTOCOL, 319, MISTAKE, "a listener has no security protocol")               \
+	X(CLUSTER_BROKEN, 320, MISTAKE, "a part of the cluster cannot work")                 \
+	X(CLUSTER_RISK, 321, WARNING, "the cluster has a risk")                              \
 	X(NOT_REPLACEABLE, 350, MISTAKE, "the Compose file's Kafka cannot be replaced")      \
 	X(MAY_BREAK, 351, WARNING, "the replacement of Kafka may break a service")           \
 	X(OUTSIDE, 352, WARNING, "the application names a server outside the project")       \

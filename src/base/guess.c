@@ -57,7 +57,8 @@ static const struct {
 	{"latency", "p50 p95 p99 response-time"},
 	{"lag", "consumer-lag"},
 	{"isr", "in-sync under-replicated"},
-	{"recovered", "recovery healthy"},
+	{"resumes", "recovery recover resume failover"},
+	{"recovered", "healthy"},
 	/* keys */
 	{"replication", "replicas replication-factor rf"},
 	{"records", "messages count num-records"},

@@ -231,7 +231,8 @@ unsigned str_distance(const char *a, const char *b, unsigned limit)
 	size_t la = strlen(a), lb = strlen(b);
 	unsigned row[DISTANCE_MAX_LEN + 1];
 
-	if (la > DISTANCE_MAX_LEN || lb > DISTANCE_MAX_LEN)
+	if (la > DISTANCE_MAX_LEN || lb > DISTANCE_MAX_LEN || la >= lb + limit ||
+	    lb >= la + limit)
 		return limit;
 	for (unsigned j = 0; j <= lb; j++)
 		row[j] = j;

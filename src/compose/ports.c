@@ -226,9 +226,14 @@ static void port_read_long(struct compose_reader *r, struct service *s,
 			      .container = long_text(r, map, "target"),
 			      .protocol = long_text(r, map, "protocol")};
 	const struct ynode *at = ynode_get(map, t.host ? "published" : "target");
+	char unused[8];
 
 	compose_check_keys(r, map, known, "port");
-
+	/* Docker takes "tcp/udp" for tcp. */
+	if (t.protocol)
+		t.protocol[strcspn(t.protocol, "/")] = '\0';
+	if (!port_read_protocol(t.protocol, unused))
+		at = ynode_get(map, "protocol");
 	if (t.container)
 		service_add_port_range(r, s, at, &t);
 	else

@@ -234,3 +234,12 @@ void service_add_port(struct service *s, struct port_map port, const char *host_
 	*GROW(s->spec.ports, s->spec.n_ports) = port;
 	GROW(s->port_origins, s->n_port_origins)->at = at;
 }
+
+bool compose_has_host_port(const struct compose *c, uint16_t port)
+{
+	for (size_t i = 0; i < c->n_services; i++)
+		for (size_t k = 0; k < c->services[i].spec.n_ports; k++)
+			if (c->services[i].spec.ports[k].host_port == port)
+				return true;
+	return false;
+}

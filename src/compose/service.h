@@ -184,6 +184,9 @@ struct service *compose_service(const struct compose *c, const char *name); /* o
 struct resource *compose_network(const struct compose *c, const char *key); /* or NULL */
 struct resource *compose_volume(const struct compose *c, const char *key);  /* or NULL */
 
+/* Does a service publish this port of the host? */
+bool compose_has_host_port(const struct compose *c, uint16_t port);
+
 /* NULL: the mount is no volume of the file. */
 struct resource *compose_mounted_volume(const struct compose *c,
 					const struct mount_map *m);

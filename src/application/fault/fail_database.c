@@ -249,7 +249,7 @@ static const struct action_row fail_database_row = {
 		"the administrator's credentials in the service's environment; without them, the service is stopped",
 	.proven =
 		"the database reports that it is read-only, or Docker that the container has exited",
-	.undone = "the database accepts writes again, or the service is started again",
+	.undone = "it accepts writes again, or is started",
 	.shorthand = "service",
 	.any_container = true,
 	.goal = PROCESS_EXITED,

@@ -568,6 +568,8 @@ void diags_text(const struct diags *d, struct strbuf *out)
 	diags_format(d, true, out);
 }
 
+void (*diags_on_print)(const struct diags *d);
+
 void diags_print(const struct diags *d)
 {
 	struct strbuf text = STRBUF_INIT;
@@ -575,4 +577,6 @@ void diags_print(const struct diags *d)
 	diags_format(d, log_shows(LOG_INFO), &text);
 	(void)fputs(strbuf_text(&text), stderr);
 	strbuf_release(&text);
+	if (diags_on_print)
+		diags_on_print(d);
 }

@@ -86,6 +86,9 @@ size_t diags_count_warnings(const struct diags *d);
 /* Writes diags_text() to stderr; how ports are published, which needs no fix, only with --verbose. */
 void diags_print(const struct diags *d);
 
+/* Gets what diags_print() has printed; nullptr: nobody does. To be set before any thread starts. */
+extern void (*diags_on_print)(const struct diags *d);
+
 const char *diag_kind_name(enum diag_kind k); /* "error" */
 
 /* Indices in `list` in order: files as they appeared, each by position, notes behind what they explain. Caller frees. */

@@ -179,6 +179,7 @@ static bool refuse_key(const struct ynode *key, const struct field *rows,
 		       const char *what, struct diags *d)
 {
 	const char *near = nearest_key(key, rows);
+	bool is_setting = strchr(key->text, '.') && field_find(rows, "config");
 	struct strbuf m = STRBUF_INIT;
 
 	if (key->is_plain && is_missing_space(key, rows)) {
@@ -191,9 +192,11 @@ static bool refuse_key(const struct ynode *key, const struct field *rows,
 	strbuf_addf(&m, "' in %s (", what);
 	if (near)
 		strbuf_addf(&m, "did you mean '%s'?", near);
+	else if (is_setting)
+		strbuf_addstr(&m, "a setting of Kafka belongs under 'config'");
 	else
 		strbuf_addstr(&m, "known: ");
-	for (const struct field *f = rows; f->name && !near; f++)
+	for (const struct field *f = rows; f->name && !near && !is_setting; f++)
 		strbuf_addf(&m, "%s%s", f == rows ? "" : ", ", f->name);
 	diags_report(d, CODE_KEY_UNKNOWN, key, "%s)", strbuf_text(&m));
 	strbuf_release(&m);

@@ -25,7 +25,7 @@ struct command commands[] = {
 	 "It judges partitions, commits, connections, quorum and a topic of its own while COMMAND runs, or for --for, or until Ctrl-C. It needs no Docker, and leaves its scenario in kchaos-watch.yaml."},
 	{"init", "[DIR]", "create a scenario from a template", 0, 1, command_init,
 	 COMMANDS_MAIN, "It also writes a Compose file if there is none."},
-	{"validate", "FILE...", "check scenario files; does not require Docker", 1,
+	{"validate", "FILE...", "check scenarios and their clusters without Docker", 1,
 	 SIZE_MAX, command_validate, COMMANDS_EXPERIMENTS,
 	 "It takes all options of `run`, and starts nothing."},
 	{"plan", "SCENARIO|RUN", "predict the outages of a scenario", 1, 1, nullptr,

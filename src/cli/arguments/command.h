@@ -124,6 +124,7 @@
 	X(LANG, "lang", 0, "L", "language of the report: en or ru")                                                 \
 	X(TEMPLATE, "template", 0, "T",                                                                             \
 	  "minority, majority, controller, load, single, homework, ci, pytest, junit, kubernetes or systemd")       \
+	X(SCENARIO, "scenario", 0, "FILE", "your own scenario, for the jobs")                                       \
 	X(NODES, "nodes", 0, "N", "KRaft nodes instead of the Compose file's Kafka")                                \
 	X(KAFKA, "kafka", 0, "SERVICES",                                                                            \
 	  "the Kafka to test, with commas; others just run")                                                        \

@@ -244,21 +244,26 @@ static int cmd_init_add_scenario(const struct beginning *b, struct written_files
 /* A job tests the user's file itself: a copy with other nodes would not follow its changes. */
 static int cmd_init_read_ci_project(struct beginning *b, const char *found, struct err *e)
 {
-	const char *tested = b->dedicated ? NULL : found;
-
-	b->wants_cluster = b->wants_cluster && !tested;
-	return init_ci_read_project(&b->ci, b->cli, b->dir, tested, b->nodes, e);
+	if (found && b->dedicated)
+		return err_set(
+			e, CODE_OPTIONS_TOGETHER,
+			"the jobs would test another cluster than that of your Compose file: omit --controllers");
+	b->wants_cluster = b->wants_cluster && !found;
+	return init_ci_read_project(&b->ci, b->cli, b->dir, found, b->nodes, e);
 }
 
 static int cmd_init_add_jobs(struct beginning *b, struct written_files *files,
 			     struct err *e)
 {
 	const struct text_list *more = &b->cli->more_compose;
-	struct written *scenario = &files->at[files->len - 1];
+	struct written *scenario = files->len ? &files->at[files->len - 1] : nullptr;
 	struct written *github = written_add(files, b, "github-workflow.yml");
 	struct written *gitlab = written_add(files, b, "gitlab-ci.yml");
 	struct text_list merge = {0};
 
+	if (!scenario)
+		return init_ci_write_jobs(&b->ci, files->scenario, nullptr, &github->text,
+					  &gitlab->text, e);
 	for (size_t i = 0; i < more->len; i++)
 		*GROW(merge.items, merge.len) = path_from_folder(b->dir, more->items[i]);
 	if (b->ci.compose)
@@ -324,15 +329,24 @@ static void cmd_init_print_cluster(const struct beginning *b,
 	free(path);
 }
 
-static void cmd_init_print_next_steps(const char *scenario)
+/* With the options that the scenario does not hold. */
+static void cmd_init_print_next_steps(const struct cli *cli, const char *scenario)
 {
-	struct strbuf path = STRBUF_INIT;
+	static const enum option options[] = {OPTION_IMAGE, OPTION_CLIENT_CONFIG,
+					      OPTION_PROFILE};
+	SCOPED(strbuf_release) struct strbuf path = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf more = STRBUF_INIT;
 
 	shell_append_quoted(&path, scenario);
+	for (size_t i = 0; i < ARRAY_LEN(options); i++) {
+		if (!cli->value[options[i]])
+			continue;
+		strbuf_addf(&more, " --%s ", cli_options[options[i]].name);
+		shell_append_quoted(&more, cli->value[options[i]]);
+	}
 	(void)printf(
-		"next: kchaos validate %s\n      kchaos explain %s\n      kchaos run %s\n",
-		path.buf, path.buf, path.buf);
-	strbuf_release(&path);
+		"next: kchaos validate %s%s\n      kchaos explain %s\n      kchaos run %s%s\n",
+		path.buf, strbuf_text(&more), path.buf, path.buf, strbuf_text(&more));
 }
 
 static void cmd_init_print_result(const struct beginning *b,
@@ -342,7 +356,7 @@ static void cmd_init_print_result(const struct beginning *b,
 		init_ci_print(&b->ci);
 	else if (files->found)
 		cmd_init_print_cluster(b, files);
-	cmd_init_print_next_steps(files->scenario);
+	cmd_init_print_next_steps(b->cli, files->scenario);
 }
 
 /* The file of --compose, or else the folder's own, as a path from the folder. */
@@ -364,6 +378,19 @@ static int cmd_init_find_compose(struct beginning *b, struct written_files *file
 		return -1;
 	files->found = path_from_folder(b->dir, b->given);
 	return 0;
+}
+
+static int cmd_init_make_files(struct beginning *b, struct written_files *files,
+			       struct err *e)
+{
+	files->scenario = b->cli->value[OPTION_SCENARIO];
+	if (!files->scenario && cmd_init_find_compose(b, files, e) < 0)
+		return -1;
+	if (b->is_ci && cmd_init_read_ci_project(b, files->found, e) < 0)
+		return -1;
+	if (!files->scenario && cmd_init_add_scenario(b, files, e) < 0)
+		return -1;
+	return b->is_ci ? cmd_init_add_jobs(b, files, e) : 0;
 }
 
 static bool cmd_init_changes_scenario(const struct cli *cli)
@@ -391,13 +418,7 @@ int command_init(const struct cli *cli, struct err *e)
 		return init_fixture(cli, e);
 	if (cmd_init_parse_options(cli, &b, e) < 0 || file_make_dirs(b.dir, e) < 0)
 		return -1;
-	rc = cmd_init_find_compose(&b, &files, e);
-	if (rc == 0 && b.is_ci)
-		rc = cmd_init_read_ci_project(&b, files.found, e);
-	if (rc == 0)
-		rc = cmd_init_add_scenario(&b, &files, e);
-	if (rc == 0 && b.is_ci)
-		rc = cmd_init_add_jobs(&b, &files, e);
+	rc = cmd_init_make_files(&b, &files, e);
 	if (rc == 0)
 		rc = cmd_init_write_files(&b, &files, e);
 	if (rc == 0 && b.given && b.wants_cluster)

@@ -10,6 +10,7 @@
 #include "cli/open/replace_option.h"
 #include "cli/open/running_cluster.h"
 #include "cli/open/step_option.h"
+#include "cli/output/github.h"
 #include "cli/output/live.h"
 #include "cli/output/run_document.h"
 #include "cli/output/verdict.h"
@@ -69,7 +70,9 @@ static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attem
 				.repeats = a->repeats,
 				.language = cli->value[OPTION_LANG],
 				.prompt = step_prompt,
-				.prompt_arg = o->compose,
+				.compose = o->compose,
+				.review = &o->review,
+				.has_moved_ports = o->has_moved_ports,
 				.may_go_on = cli->count[OPTION_STEP] ? step_may_go_on
 								     : NULL,
 				.out_signalled = &a->was_signalled};
@@ -103,6 +106,8 @@ static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attem
 		if (!opts.rehearses)
 			(void)verdict_of_run(dir, &how, &ignored);
 		(void)fprintf(stderr, "kchaos: the recorded data is in %s\n", dir);
+	} else if (rc < 0) {
+		github_write_failure_in_ci(o->plan.name, &o->review, o->compose, e->msg);
 	}
 	return rc;
 }

@@ -1,11 +1,10 @@
-/* cmd_validate.c - `kchaos validate`: prints what `kchaos run` would refuse in scenario files and options, as text or JSON. */
+/* cmd_validate.c - `kchaos validate`: prints what `kchaos run` would refuse in scenario files and options, and the review of their clusters, as text or JSON. */
 #include "base/mem.h"
 #include "base/utf8.h"
 #include "cli/arguments/command.h"
 #include "cli/help/validated.h"
 #include "cli/open/open.h"
 #include "cli/open/outside_check.h"
-#include "cli/open/peculiar_files.h"
 #include "cli/process/experiments.h"
 #include "cli/process/run_checks.h"
 #include "compose/build.h"
@@ -71,21 +70,14 @@ static void cmd_validate_print_ok(const char *name, const struct opened *o,
 		reservation_add_lost(&but, r);
 	if (plan_outgrows_cluster(&o->plan, &c->topology))
 		reservation_begin(&but, "a run fails, as the cluster is too small");
+	if (review_count(&o->review, LEVEL_RISK))
+		reservation_begin(&but, "the cluster has risks");
 	if (traffic_leaves)
 		reservation_begin(&but, "its settings name servers outside the project");
 	utf8_add_escaped(&line, strbuf_text(&but), SIZE_MAX);
 	(void)printf("%s: ok%s\n", name, strbuf_text(&line));
 	strbuf_release(&line);
 	strbuf_release(&but);
-}
-
-static void cmd_validate_print_peculiar(const struct opened *o)
-{
-	struct diags found = DIAGS_INIT;
-
-	peculiar_files_diagnose(o->compose, &o->plan, &found);
-	diags_print(&found);
-	diags_release(&found);
 }
 
 /* "NAME", or "NAME with acks=1" for a variant. */
@@ -95,8 +87,6 @@ static void cmd_validate_print_accepted(const struct cli *cli, const char *file,
 	bool leaves = o->compose && outside_warn(o);
 	char *label, *name;
 
-	if (o->compose)
-		cmd_validate_print_peculiar(o);
 	if (cli->count[OPTION_QUIET])
 		return;
 	label = series_label(cli, &o->plan);
@@ -125,6 +115,12 @@ static int cmd_validate_file(const struct cli *cli, const char *file, struct dia
 			   : check_scenario(&o, &single, file, e);
 		if (rc == 0)
 			rc = run_check_opened(cli, &o, e);
+		if (rc == 0 && !found)
+			diags_print(&o.risks);
+		if (rc == 0 && review_count(&o.review, LEVEL_BROKEN))
+			rc = err_set(e, CODE_FILE_INVALID,
+				     "a part of the cluster in %s cannot work",
+				     o.plan.compose);
 		if (rc == 0 && !found)
 			cmd_validate_print_accepted(cli, file, &o);
 		opened_release(&o);

@@ -16,6 +16,7 @@
 #include "cli/output/written_scenario.h"
 #include "compose/build.h"
 #include "compose/nodes/load.h"
+#include "model/plan/expectation.h"
 #include "runner/scenario/texts.h"
 
 enum { JOB_FILE_MAX = 256 * 1024 };
@@ -26,7 +27,11 @@ enum { JOB_FILE_MAX = 256 * 1024 };
 	[OPTION_ARRIVES] = true, [OPTION_EXACTLY_ONCE] = true
 static const bool ci_check_options[OPTION_COUNT] = {CHECK_OPTIONS};
 static const bool ci_job_options[OPTION_COUNT] = {
-	CHECK_OPTIONS, [OPTION_IMAGE] = true, [OPTION_CLIENT_CONFIG] = true};
+	CHECK_OPTIONS, [OPTION_IMAGE] = true, [OPTION_CLIENT_CONFIG] = true,
+	[OPTION_SCENARIO] = true};
+static const bool ci_cluster_options[OPTION_COUNT] = {
+	CHECK_OPTIONS, [OPTION_COMPOSE] = true, [OPTION_NODES] = true,
+	[OPTION_CONTROLLERS] = true};
 
 /* No account can have this name, so an unedited job runs nobody's code. */
 #define NO_REPOSITORY "<owner>/<name>"
@@ -59,10 +64,16 @@ int init_ci_read_project(struct init_ci *out, const struct cli *cli, const char 
 		has_errors = !cli_products.read_ci_project(out);
 		if (!out->runs_as_it_is || cli->count[OPTION_NODES])
 			out->nodes = nodes;
-		out->job.is_check = out->has_application && nodes == REPLACE_USUAL_NODES;
+		out->checks = out->has_application && nodes == REPLACE_USUAL_NODES;
 	}
+	out->runs_scenario = !out->checks || !out->nodes;
 	out->root = project_root(dir, out->compose);
-	if (out->job.is_check || has_errors)
+	if (cli->value[OPTION_SCENARIO])
+		return ci_refuse_any(
+			cli, ci_cluster_options,
+			"jobs without '--scenario': write it into your scenario instead",
+			e);
+	if (out->checks || has_errors)
 		return 0;
 	return ci_refuse_any(
 		cli, ci_check_options,
@@ -155,12 +166,14 @@ static int ci_check_value(size_t option, const char *value, struct err *e)
 	return 0;
 }
 
-static int ci_add_option(struct init_ci *ci, size_t option, const char *value,
-			 struct err *e)
+static int ci_add_option(struct init_ci *ci, struct template_job *job, size_t option,
+			 const char *value, struct err *e)
 {
 	bool is_body_file = option == OPTION_BODY && *value == '@';
 	char *shown;
 
+	if (ci_check_options[option] && !job->is_check)
+		return 0;
 	if (is_body_file || option == OPTION_COMPOSE || option == OPTION_CLIENT_CONFIG)
 		shown = ci_path(ci, value + is_body_file, e);
 	else if (ci_check_value(option, value, e) < 0)
@@ -172,22 +185,22 @@ static int ci_add_option(struct init_ci *ci, size_t option, const char *value,
 						   &ci->secrets);
 	if (!shown)
 		return -1;
-	*GROW(ci->job.options.items, ci->job.options.len) = xasprintf(
+	*GROW(job->options.items, job->options.len) = xasprintf(
 		"--%s %s%s", cli_options[option].name, is_body_file ? "@" : "", shown);
 	free(shown);
 	return 0;
 }
 
-static int ci_add_each(struct init_ci *ci, size_t option, const struct text_list *values,
-		       struct err *e)
+static int ci_add_each(struct init_ci *ci, struct template_job *job, size_t option,
+		       const struct text_list *values, struct err *e)
 {
 	for (size_t i = 0; i < values->len; i++)
-		if (ci_add_option(ci, option, values->items[i], e) < 0)
+		if (ci_add_option(ci, job, option, values->items[i], e) < 0)
 			return -1;
 	return 0;
 }
 
-static int ci_add_options(struct init_ci *ci, struct err *e)
+static int ci_add_options(struct init_ci *ci, struct template_job *job, struct err *e)
 {
 	static const enum option single[] = {
 		OPTION_PROFILE,       OPTION_KAFKA,        OPTION_IMAGE,
@@ -196,18 +209,18 @@ static int ci_add_options(struct init_ci *ci, struct err *e)
 		OPTION_ALLOW_OUTSIDE, OPTION_BLOCK_OUTSIDE};
 	const struct cli *cli = ci->cli;
 
-	if (ci->job.is_check &&
-	    ci_add_each(ci, OPTION_COMPOSE, &cli->more_compose, e) < 0)
+	if (job->is_check &&
+	    ci_add_each(ci, job, OPTION_COMPOSE, &cli->more_compose, e) < 0)
 		return -1;
 	for (size_t i = 0; i < ARRAY_LEN(single); i++)
 		if (cli->value[single[i]] &&
-		    ci_add_option(ci, single[i], cli->value[single[i]], e) < 0)
+		    ci_add_option(ci, job, single[i], cli->value[single[i]], e) < 0)
 			return -1;
-	if (cli->count[OPTION_EXACTLY_ONCE])
-		text_list_add(&ci->job.options, "--exactly-once");
-	if (ci_add_each(ci, OPTION_HEADER, &cli->headers, e) < 0)
+	if (job->is_check && cli->count[OPTION_EXACTLY_ONCE])
+		text_list_add(&job->options, "--exactly-once");
+	if (ci_add_each(ci, job, OPTION_HEADER, &cli->headers, e) < 0)
 		return -1;
-	return ci_add_each(ci, OPTION_ARRIVES, &cli->arrives, e);
+	return ci_add_each(ci, job, OPTION_ARRIVES, &cli->arrives, e);
 }
 
 /* ---- would it run in a checkout? ---- */
@@ -238,23 +251,25 @@ static bool ci_needs_buildkit(const struct service_build *b)
 	return feature || b->is_remote || b->plugin_key;
 }
 
-static int ci_add_compose_file(struct init_ci *ci, const char *path, struct err *e)
+static int ci_add_compose_file(const struct init_ci *ci, struct template_job *job,
+			       const char *path, struct err *e)
 {
 	char *inside = ci_path(ci, path, e);
 
 	if (!inside)
 		return -1;
-	*GROW(ci->job.files.items, ci->job.files.len) = inside;
+	*GROW(job->files.items, job->files.len) = inside;
 	return 0;
 }
 
 /* A job that is green without a part of the application would be believed. */
-static int ci_review_project(struct init_ci *ci, const struct compose *c, struct err *e)
+static int ci_review_project(struct init_ci *ci, struct template_job *job,
+			     const struct compose *c, struct err *e)
 {
-	int rc = ci_add_compose_file(ci, ci->compose, e);
+	int rc = ci_add_compose_file(ci, job, c->path, e);
 
 	for (size_t i = 0; rc == 0 && i < c->merged.len; i++)
-		rc = ci_add_compose_file(ci, c->merged.items[i], e);
+		rc = ci_add_compose_file(ci, job, c->merged.items[i], e);
 	if (rc == 0 && c->left_out.len)
 		return err_set(
 			e, CODE_FILE_INVALID,
@@ -272,36 +287,62 @@ static int ci_review_project(struct init_ci *ci, const struct compose *c, struct
 		for (size_t i = 0; i < s->spec.n_mounts; i++)
 			if (s->spec.mounts[i].kind == MOUNT_BIND)
 				ci_warn_if_outside(ci, s, s->spec.mounts[i].source);
-		ci->job.needs_buildkit |= s->build && ci_needs_buildkit(s->build);
+		job->needs_buildkit |= s->build && ci_needs_buildkit(s->build);
 	}
 	ci->has_dotenv = c->dotenv.len > 0;
 	return rc;
 }
 
-/* From a file in the scenario's folder, where its paths start. */
-static int ci_validate(struct init_ci *ci, const char *text, struct err *e)
+/* Nothing that the user commits could make such a job red. */
+static int ci_refuse_substitute(const struct template_job *job, const struct init_ci *ci,
+				const struct opened *o, struct err *e)
+{
+	const struct plan *plan = &o->plan;
+	bool may_judge_application = ci->cli->value[OPTION_SCENARIO] &&
+				     (o->compose->topology.n_aux_services ||
+				      plan->n_programs);
+
+	if (!plan->replace.nodes || may_judge_application)
+		return 0;
+	return err_set(
+		e, CODE_OPTIONS_TOGETHER,
+		"the jobs would test only the nodes that kchaos puts in the place of your Kafka: give %s three KRaft nodes or your application, and omit --nodes",
+		job->files.items[0]);
+}
+
+/* `text` is read from a file in the scenario's folder, where its paths start; nullptr: `scenario` is there. */
+static int ci_validate(struct init_ci *ci, struct template_job *job, const char *scenario,
+		       const char *text, struct err *e)
 {
 	SCOPED(text_free)
-	char *path = xasprintf("%s/.kchaos-job-%d.yaml", ci->dir, (int)getpid());
-	struct cli job = *ci->cli;
-	SCOPED(opened_release) struct opened o = {0};
-	int rc = file_write_atomic(path, text, strlen(text), e);
+	char *draft = xasprintf("%s/.kchaos-job-%d.yaml", ci->dir, (int)getpid());
+	struct cli quiet = *ci->cli;
+	SCOPED(opened_release) struct opened o = {};
+	int rc = text ? file_write_atomic(draft, text, strlen(text), e) : 0;
 
-	job.count[OPTION_QUIET] = 1;
-	job.value[OPTION_COMPOSE] = NULL;
-	job.more_compose = (struct text_list){0};
+	quiet.count[OPTION_QUIET] = 1;
+	quiet.value[OPTION_COMPOSE] = NULL;
+	quiet.more_compose = (struct text_list){};
 	if (rc == 0)
-		rc = check_scenario(&o, &job, path, e);
-	(void)unlink(path);
+		rc = check_scenario(&o, &quiet, text ? draft : scenario, e);
+	if (text)
+		(void)unlink(draft);
 	if (rc < 0 && e->code == CODE_FILE_INVALID) {
-		*e = (struct err){0};
-		(void)err_set(
+		*e = (struct err){};
+		return err_set(
 			e, CODE_FILE_INVALID,
 			"the jobs would end with the errors above; nothing was written");
 	}
-	if (rc == 0)
-		rc = ci_review_project(ci, o.compose, e);
-	return rc;
+	if (rc < 0 || !o.compose)
+		return rc;
+	if (ci_review_project(ci, job, o.compose, e) < 0 ||
+	    (!job->is_check && ci_refuse_substitute(job, ci, &o, e) < 0))
+		return -1;
+	if (!job->is_check)
+		diags_print(&o.risks);
+	if (plan_expectation(&o.plan, EXPECT_OF_REVIEW))
+		review_list_rules(&o.review, false, &ci->risks);
+	return 0;
 }
 
 /* ---- the jobs ---- */
@@ -364,52 +405,88 @@ static int ci_name_action(struct init_ci *ci, struct strbuf *github, struct err 
 	return 0;
 }
 
+/* nullptr: `e` says why. */
+static struct template_job *ci_add_job(struct init_ci *ci, bool is_check,
+				       const char *path, struct err *e)
+{
+	struct template_job *job = &ci->jobs[ci->n_jobs++];
+
+	*job = (struct template_job){.is_check = is_check,
+				     .path = ci_path(ci, path, e),
+				     .profiles = ci->cli->value[OPTION_PROFILE]};
+	return job->path && ci_add_options(ci, job, e) == 0 ? job : nullptr;
+}
+
+static int ci_add_scenario_job(struct init_ci *ci, const char *scenario, const char *text,
+			       struct err *e)
+{
+	struct template_job *job = ci_add_job(ci, false, scenario, e);
+
+	if (!job)
+		return -1;
+	/* A cluster that init writes is not there yet. */
+	return ci->compose || !text ? ci_validate(ci, job, scenario, text, e) : 0;
+}
+
+static int ci_add_check_job(struct init_ci *ci, struct err *e)
+{
+	struct template_job *job = ci_add_job(ci, true, ci->compose, e);
+	SCOPED(strbuf_release) struct strbuf check = STRBUF_INIT;
+	SCOPED(pair_list_release) struct pair_list variables = {};
+
+	if (!job || cli_products.write_ci_check(ci, &check, e) < 0)
+		return -1;
+	written_scenario_refer(&check, &variables);
+	written_scenario_export(&variables);
+	return ci_validate(ci, job, nullptr, strbuf_text(&check), e);
+}
+
 int init_ci_write_jobs(struct init_ci *ci, const char *scenario, const char *text,
 		       struct strbuf *github, struct strbuf *gitlab, struct err *e)
 {
-	struct template_job *job = &ci->job;
-	struct strbuf check = STRBUF_INIT;
-	struct pair_list variables = {0};
-	int rc;
-
-	job->profiles = ci->cli->value[OPTION_PROFILE];
-	job->path = ci_path(ci, job->is_check ? ci->compose : scenario, e);
-	rc = job->path ? ci_add_options(ci, e) : -1;
-	if (rc == 0 && job->is_check)
-		rc = cli_products.write_ci_check(ci, &check, e);
-	if (rc == 0 && job->is_check) {
-		written_scenario_refer(&check, &variables);
-		written_scenario_export(&variables);
-	}
-	if (rc == 0 && ci->compose)
-		rc = ci_validate(ci, job->is_check ? strbuf_text(&check) : text, e);
-	strbuf_release(&check);
-	pair_list_release(&variables);
-	if (rc < 0 || ci_read_shipped("docs/ci/github.yml", github, e) < 0 ||
-	    ci_read_shipped("docs/ci/gitlab.yml", gitlab, e) < 0 ||
-	    ci_name_action(ci, github, e) < 0 || template_github(job, github, e) < 0)
+	if (ci->runs_scenario && ci_add_scenario_job(ci, scenario, text, e) < 0)
 		return -1;
-	return template_gitlab(job, gitlab, e);
+	if (ci->checks && ci_add_check_job(ci, e) < 0)
+		return -1;
+	if (ci_read_shipped("docs/ci/github.yml", github, e) < 0 ||
+	    ci_read_shipped("docs/ci/gitlab.yml", gitlab, e) < 0 ||
+	    ci_name_action(ci, github, e) < 0 ||
+	    template_github(ci->jobs, ci->n_jobs, github, e) < 0)
+		return -1;
+	return template_gitlab(ci->jobs, ci->n_jobs, gitlab, e);
+}
+
+static void ci_print_job(const struct init_ci *ci, const struct template_job *job)
+{
+	if (job->is_check)
+		(void)printf(
+			"the jobs run 'kchaos check' on the application of your %s\n",
+			job->path);
+	else if (job->files.len)
+		(void)printf("the jobs run %s, which tests the cluster of your %s\n",
+			     job->path, job->files.items[0]);
+	else
+		(void)printf("the jobs run %s\n", job->path);
+	if (job->is_check || !ci->risks.len)
+		return;
+	(void)printf(
+		"they are red until you fix the findings above, or accept them with this line in the scenario:\n  accept: [");
+	for (size_t i = 0; i < ci->risks.len; i++)
+		(void)printf("%s{finding: %s}", i ? ", " : "", ci->risks.items[i]);
+	(void)puts("]");
 }
 
 void init_ci_print(const struct init_ci *ci)
 {
 	const struct cli *cli = ci->cli;
 
-	if (ci->job.is_check)
-		(void)printf(
-			"the jobs run 'kchaos check' on the application of your %s; the scenario is for limits on outages, as a further step\n",
-			ci->job.path);
-	else if (ci->compose)
-		(void)printf(
-			"the jobs run the scenario, which tests your %s with test clients, and judges no records of an application\n",
-			ci->job.files.items[0]);
-	else
-		(void)printf(
-			"the jobs test a separate cluster, not your application; for that, give only --compose FILE\n");
+	for (size_t i = 0; i < ci->n_jobs; i++)
+		ci_print_job(ci, &ci->jobs[i]);
 	if (ci->nodes)
-		(void)printf("%d KRaft nodes replace the file's Kafka\n", ci->nodes);
-	if (ci->job.is_check && !cli->count[OPTION_URL] && !cli->count[OPTION_TOPIC])
+		(void)printf(
+			"%d KRaft nodes replace the file's Kafka; the scenario is for limits on outages, as a further step\n",
+			ci->nodes);
+	if (ci->checks && !cli->count[OPTION_URL] && !cli->count[OPTION_TOPIC])
 		(void)printf(
 			"if the application writes no records by itself, the jobs need --url or --topic, as 'kchaos check' does\n");
 	for (size_t i = 0; i < ci->secrets.len; i++)
@@ -430,8 +507,12 @@ void init_ci_print(const struct init_ci *ci)
 
 void init_ci_release(struct init_ci *ci)
 {
-	FREE_TEXTS(ci->root, ci->compose, ci->job.path);
-	text_list_release(&ci->job.options);
-	text_list_release(&ci->job.files);
+	FREE_TEXTS(ci->root, ci->compose);
+	for (size_t i = 0; i < ci->n_jobs; i++) {
+		free(ci->jobs[i].path);
+		text_list_release(&ci->jobs[i].options);
+		text_list_release(&ci->jobs[i].files);
+	}
+	text_list_release(&ci->risks);
 	pair_list_release(&ci->secrets);
 }

@@ -1,6 +1,6 @@
 /*
- * init_ci.h - the jobs of `kchaos init --template ci`. They run `kchaos check` on a project with an application, and
- * otherwise the scenario. All their paths start at the root of the repository.
+ * init_ci.h - the jobs of `kchaos init --template ci`. They run the scenario if the project has a cluster, and
+ * `kchaos check` if it has an application. All their paths start at the root of the repository.
  *
  * Owner: the caller; init_ci_release(). Threads: main. Fails: if the jobs could not run in a checkout.
  */
@@ -23,7 +23,12 @@ struct init_ci {
 	bool has_dotenv;
 	/* the GitHub job has a placeholder for the repository of kchaos */
 	bool lacks_repository;
-	struct template_job job;
+	/* The jobs run `kchaos check`; they run the scenario. */
+	bool checks, runs_scenario;
+	struct template_job jobs[2];
+	size_t n_jobs;
+	/* the rules by which the cluster has findings */
+	struct text_list risks;
 	/* the variables that its options refer to */
 	struct pair_list secrets;
 };
@@ -35,7 +40,7 @@ int init_ci_refuse_options(const struct cli *cli, struct err *e);
 int init_ci_read_project(struct init_ci *out, const struct cli *cli, const char *dir,
 			 const char *compose, int nodes, struct err *e);
 
-/* Appends the texts of the jobs. `scenario` is the path that `text` will be written to. */
+/* Appends the texts of the jobs. `scenario` is the path that `text` will be written to; without `text` it is there. */
 int init_ci_write_jobs(struct init_ci *ci, const char *scenario, const char *text,
 		       struct strbuf *github, struct strbuf *gitlab, struct err *e);
 

@@ -191,8 +191,7 @@ const struct glossary_row kafka_concepts[] = {
 	 "(ApiVersions) and authenticates (SaslHandshake). A producer gets its id (InitProducerId), "
 	 "writes (Produce) and ends transactions (EndTxn). A consumer takes its place in a group "
 	 "(JoinGroup and SyncGroup, or ConsumerGroupHeartbeat), reads (Fetch) and commits "
-	 "(OffsetCommit, or TxnOffsetCommit in a transaction). A share group has requests of its "
-	 "own, whose names begin with Share"},
+	 "(OffsetCommit, or TxnOffsetCommit in a transaction). Those of share groups begin with Share"},
 	{"share group", NULL,
 	 "consumers that read the same partitions as a queue, and acknowledge single records"},
 	{"consumer group", "group|member",

@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "base/shell_word.h"
+#include "base/str.h"
 #include "base/yaml/quote.h"
 
 const struct template_row template_rows[] = {
@@ -14,8 +15,8 @@ const struct template_row template_rows[] = {
 	{"single", "one-broker", "the only broker is killed and comes back", false,
 	 false},
 	{"homework", "homework", "a course assignment, step by step", true, true},
-	{"ci", "minority-outage", "as minority, with jobs for GitHub Actions and GitLab",
-	 true, true},
+	{"ci", "node-failures",
+	 "a gate for pull requests, with jobs for GitHub and GitLab", true, true},
 	{"pytest", NULL, "a fixture for your own tests", false, false},
 	{"junit", NULL, "an extension for your own tests", false, false},
 	{"kubernetes", NULL, "commands for a cluster on Kubernetes", false, false},
@@ -243,6 +244,15 @@ void template_add_kafka(const char *services, struct strbuf *scenario)
 	strbuf_release(&lines);
 }
 
+static void template_remove_line(struct strbuf *text, const char *begin)
+{
+	const char *at = strstr(strbuf_text(text), begin);
+	SCOPED(text_free) char *line = at ? xstrndup(at, strcspn(at, "\n") + 1) : nullptr;
+
+	if (line)
+		template_replace(text, line, "");
+}
+
 void template_add_project(int nodes, const struct text_list *merge,
 			  struct strbuf *scenario)
 {
@@ -251,9 +261,12 @@ void template_add_project(int nodes, const struct text_list *merge,
 	strbuf_addstr(
 		&lines,
 		"\ncluster:\n  services: all    # also those whose images must be pulled\n");
-	if (nodes)
+	if (nodes) {
 		strbuf_addf(&lines, "  nodes: %d         # instead of the file's Kafka\n",
 			    nodes);
+		template_remove_line(scenario, "  - risks: 0");
+		template_replace(scenario, " The Compose file must have no risks.", "");
+	}
 	for (size_t i = 0; i < merge->len; i++) {
 		strbuf_addstr(&lines, i ? "" : "  merge: [");
 		yaml_add_literal(&lines, merge->items[i]);
@@ -265,31 +278,54 @@ void template_add_project(int nodes, const struct text_list *merge,
 
 /* ---- CI jobs ---- */
 
-/* Releases `own`. */
-static int template_replace_step(struct strbuf *text, const char *shipped,
-				 struct strbuf *own, struct err *e)
-{
-	bool has = strstr(strbuf_text(text), shipped) != NULL;
+/* The step of a shipped job that runs kchaos: from the last line before `command` that begins with `begin`, to the end of the
+ * line with `command`. */
+struct job_step {
+	const char *begin, *command;
+	void (*add_command)(const struct template_job *job, struct strbuf *out);
+};
 
-	template_replace(text, shipped, strbuf_text(own));
-	strbuf_release(own);
-	return has ? 0
-		   : err_set(e, CODE_WRONG_SHAPE,
-			     "the shipped job has no '%s': install kchaos again",
-			     shipped);
+/* Replaces it by one step for each job. */
+static int template_repeat_step(const struct job_step *step,
+				const struct template_job *jobs, size_t len,
+				struct strbuf *text, struct err *e)
+{
+	SCOPED(text_free) char *old = strbuf_detach(text);
+	const char *command = strstr(old, step->command);
+	const char *begin = command;
+
+	if (!command)
+		return err_set(e, CODE_WRONG_SHAPE,
+			       "the shipped job has no '%s': install kchaos again",
+			       step->command);
+	while (begin > old && !str_starts(begin, step->begin))
+		begin--;
+	strbuf_add(text, old, (size_t)(begin - old));
+	for (size_t i = 0; i < len; i++) {
+		strbuf_add(text, begin, (size_t)(command - begin));
+		step->add_command(&jobs[i], text);
+	}
+	strbuf_addstr(text, command + strcspn(command, "\n"));
+	return 0;
 }
 
-int template_github(const struct template_job *job, struct strbuf *text, struct err *e)
+static void template_add_inputs(const struct template_job *job, struct strbuf *out)
 {
-	struct strbuf own = STRBUF_INIT;
-
-	strbuf_addstr(&own, job->is_check ? "check: " : "scenario: ");
-	yaml_add_quoted(&own, job->path);
+	strbuf_addstr(out, job->is_check ? "check: " : "scenario: ");
+	yaml_add_quoted(out, job->path);
 	if (job->options.len)
-		strbuf_addstr(&own, "\n          options: |");
+		strbuf_addstr(out, "\n          options: |");
 	for (size_t i = 0; i < job->options.len; i++)
-		strbuf_addf(&own, "\n            %s", job->options.items[i]);
-	return template_replace_step(text, "scenario: minority-outage", &own, e);
+		strbuf_addf(out, "\n            %s", job->options.items[i]);
+}
+
+int template_github(const struct template_job *jobs, size_t len, struct strbuf *text,
+		    struct err *e)
+{
+	static const struct job_step step = {
+		"\n      - uses: ", "scenario: node-failures", template_add_inputs};
+
+	return template_repeat_step(&step, jobs, len, text, e);
 }
 
 static void template_add_build(const struct template_job *job, struct strbuf *out)
@@ -329,24 +365,31 @@ static void template_add_option_value(struct strbuf *out, const char *value)
 	}
 }
 
-int template_gitlab(const struct template_job *job, struct strbuf *text, struct err *e)
+static void template_add_script(const struct template_job *job, struct strbuf *out)
 {
-	struct strbuf own = STRBUF_INIT;
-
 	if (job->needs_buildkit)
-		template_add_build(job, &own);
-	strbuf_addstr(&own, job->is_check ? "kchaos check --compose " : "kchaos run ");
-	shell_append_quoted(&own, job->path);
+		template_add_build(job, out);
+	strbuf_addstr(out, job->is_check ? "kchaos check --compose " : "kchaos run ");
+	shell_append_quoted(out, job->path);
 	for (size_t i = 0; i < job->options.len; i++) {
 		const char *option = job->options.items[i], *blank = strchr(option, ' ');
 
-		strbuf_addstr(&own, " \\\n        ");
-		strbuf_add(&own, option,
+		strbuf_addstr(out, " \\\n        ");
+		strbuf_add(out, option,
 			   blank ? (size_t)(blank + 1 - option) : strlen(option));
 		if (blank)
-			template_add_option_value(&own, blank + 1);
+			template_add_option_value(out, blank + 1);
 	}
-	return template_replace_step(text, "kchaos run minority-outage", &own, e);
+	strbuf_addf(out, " --retry 2 -o runs/%s", job->is_check ? "check" : "kchaos");
+}
+
+int template_gitlab(const struct template_job *jobs, size_t len, struct strbuf *text,
+		    struct err *e)
+{
+	static const struct job_step step = {"\n    - |", "kchaos run node-failures",
+					     template_add_script};
+
+	return template_repeat_step(&step, jobs, len, text, e);
 }
 
 /* ---- Compose files ---- */

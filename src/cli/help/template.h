@@ -70,9 +70,11 @@ struct template_job {
 	const char *profiles;
 };
 
-/* Change the text of a file of docs/ci, so that it runs the job instead of a shipped scenario. */
-int template_github(const struct template_job *job, struct strbuf *text, struct err *e);
-int template_gitlab(const struct template_job *job, struct strbuf *text, struct err *e);
+/* Change the text of a file of docs/ci, so that it runs these in turn instead of a shipped scenario. */
+int template_github(const struct template_job *jobs, size_t len, struct strbuf *text,
+		    struct err *e);
+int template_gitlab(const struct template_job *jobs, size_t len, struct strbuf *text,
+		    struct err *e);
 
 /* A Compose file of three combined nodes kafka1 to kafka3, for `nodes`. Appends. */
 int template_compose(const char *text, int nodes, struct strbuf *out, struct err *e);

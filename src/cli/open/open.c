@@ -5,11 +5,11 @@
 #include "base/mem.h"
 #include "base/rng.h"
 #include "base/str.h"
+#include "cli/open/file_review.h"
 #include "cli/open/fitted_scenario.h"
 #include "cli/open/hosts.h"
 #include "cli/open/nodes.h"
 #include "cli/open/outside_check.h"
-#include "cli/open/peculiar_files.h"
 #include "cli/open/plan_options.h"
 #include "cli/open/replace_option.h"
 #include "cli/open/running_cluster.h"
@@ -254,8 +254,7 @@ static int scenario_load_files(const struct cli *cli, struct scenario_source src
 /* Reads both files and checks the scenario against the Compose file. The caller prints the diagnostics. */
 static int scenario_load_with_compose(const struct cli *cli, const char *name,
 				      bool choose_ports, struct scenario *s,
-				      struct compose **out, struct diags *d,
-				      struct err *e)
+				      struct opened *o, struct diags *d, struct err *e)
 {
 	const char *other = cli->value[OPTION_COMPOSE];
 	SCOPED(text_free) char *path = scenario_path_of(cli, name, e);
@@ -264,16 +263,17 @@ static int scenario_load_with_compose(const struct cli *cli, const char *name,
 	struct scenario_source src = scenario_source_of(cli, path, compose);
 	int rc = path && (compose || !other) ? 0 : -1;
 
-	*out = NULL;
 	if (rc == 0)
 		rc = scenario_check_source(&src, name, d, e);
 	if (rc == 0)
-		rc = scenario_load_files(cli, src, choose_ports, s, out, d, e);
+		rc = scenario_load_files(cli, src, choose_ports, s, &o->compose, d, e);
+	if (rc == 0 && o->compose)
+		opened_review(o, &s->plan, compose_opts_of(&s->plan), d);
 	if (rc == 0)
 		rc = diags_check_errors(d, path, e);
-	if (rc == 0 && (*out || !choose_ports))
+	if (rc == 0 && (o->compose || !choose_ports))
 		rc = scenario_check_clients(
-			s, *out ? compose_topology(*out)->image : NULL, d, e);
+			s, o->compose ? compose_topology(o->compose)->image : NULL, d, e);
 	return rc;
 }
 
@@ -320,9 +320,10 @@ static int open_checked(struct opened *o, const struct cli *cli, const char *nam
 	int rc;
 
 	*o = (struct opened){0};
-	rc = scenario_load_with_compose(cli, name, choose_ports, &s, &o->compose, &d, e);
+	rc = scenario_load_with_compose(cli, name, choose_ports, &s, o, &d, e);
 	diags_print(&d);
-	if (rc < 0 ? e->code == CODE_FILE_INVALID
+	if (rc < 0 ? e->code == CODE_FILE_INVALID &&
+			     !review_count(&o->review, LEVEL_FATAL)
 		   : o->compose &&
 			     plan_outgrows_cluster(&s.plan, compose_topology(o->compose)))
 		advise_nodes(cli, nodes_that_help(cli, &s, o->compose, &d));
@@ -372,12 +373,12 @@ int diagnose_scenario(struct opened *o, const struct cli *cli, const char *name,
 	int rc;
 
 	*o = (struct opened){0};
-	rc = scenario_load_with_compose(cli, name, false, &s, &o->compose, out, e);
+	rc = scenario_load_with_compose(cli, name, false, &s, o, out, e);
 	if (o->compose)
 		warn_of_replacement(o->compose, out);
 	if (rc == 0 && o->compose) {
 		outside_diagnose(o->compose, &s.plan, out);
-		peculiar_files_diagnose(o->compose, &s.plan, out);
+		diags_add_all(out, &o->risks, nullptr);
 	}
 	if (rc == 0)
 		scenario_take_plan(&s, &o->plan);
@@ -515,5 +516,7 @@ void opened_release(struct opened *o)
 	compose_free(o->compose);
 	plan_release(&o->plan);
 	free(o->judges);
+	review_release(&o->review);
+	diags_release(&o->risks);
 	*o = (struct opened){0};
 }

@@ -9,18 +9,24 @@
 #define CLI_OPEN_OPEN_H
 
 #include "base/err.h"
+#include "base/yaml/diag.h"
+#include "model/cluster/review.h"
 #include "model/plan/plan.h"
 
 struct cli;
 struct cluster;
 struct compose;
-struct diags;
 
 struct opened {
 	struct plan plan;        /* of a scenario */
 	struct compose *compose; /* NULL: the cluster runs already */
 	struct cluster *cluster; /* opened, not started */
 	char *judges;            /* of its cluster_opts */
+	/* Of the Compose file: the findings, and those that are not accepted as messages. */
+	struct review review;
+	struct diags risks;
+	/* Another port of the host stands in for one that was taken. */
+	bool has_moved_ports;
 };
 
 /* As compose_find(); of a folder, the first file of COMPOSE_FILE if that is set. Caller frees. */

@@ -140,7 +140,7 @@ static int series_write_files(const struct cli *cli, const struct series_result 
 	return rc;
 }
 
-/* A process that is killed adds nothing more, and the sections of its runs would look like all. */
+/* A process that is killed adds nothing more. */
 static void series_tell_github_of_start(const struct series_state *s)
 {
 	struct strbuf text = STRBUF_INIT;
@@ -149,7 +149,7 @@ static void series_tell_github_of_start(const struct series_state *s)
 	tree_add_heading(&tree, 2, s->scenario, NULL);
 	(void)tree_add(&tree, BLOCK_PARAGRAPH,
 		       "A %s has begun. It is " BOLD_TEXT(
-			       "unfinished") " unless its result follows its runs.",
+			       "unfinished") " unless its result follows.",
 		       folder_kind_words(s->kind));
 	tree_to_markdown(&tree, &text);
 	github_write_section_in_ci(strbuf_text(&text));

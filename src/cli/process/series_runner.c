@@ -187,6 +187,9 @@ static void series_discard_output(int fd)
 
 	(void)setpgid(0, 0);
 	(void)pthread_sigmask(SIG_SETMASK, &r->mask_before, NULL);
+	/* The series writes one summary for all its runs. */
+	/* NOLINTNEXTLINE(concurrency-mt-unsafe): no thread runs yet */
+	(void)unsetenv("GITHUB_STEP_SUMMARY");
 	if (!turn.is_shown)
 		series_discard_output(STDOUT_FILENO);
 	run.count[OPTION_OUT] = 1;

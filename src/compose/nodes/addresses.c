@@ -2,7 +2,6 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "compose/nodes/replacing.h"
 #include "compose/port_reservation.h"
 
 /* The published row of a port inside the container, or NULL. */
@@ -170,16 +169,6 @@ void node_set_choose_listener(struct node_set *set)
 
 /* ---- ports that the file leaves inside ---- */
 
-/* Is the port on this machine given by number in the file, and so not to be chosen? */
-static bool compose_has_host_port(const struct compose *c, uint16_t port)
-{
-	for (size_t i = 0; i < c->n_services; i++)
-		for (size_t k = 0; k < c->services[i].spec.n_ports; k++)
-			if (c->services[i].spec.ports[k].host_port == port)
-				return true;
-	return false;
-}
-
 /* A free port for a listener; 0: none is, or they are not to be chosen now. */
 static uint16_t choose_port(const struct node_set *set, const struct kafka_node *n,
 			    const char *listener)
@@ -281,28 +270,10 @@ static bool check_replication(struct node_set *set, const struct kafka_node *n)
 		     kafka_node_place(n, "advertised.listeners"),
 		     "brokers use listener '%s' among themselves, and service '%s' "
 		     "advertises it as '%s:%d', where each container finds only itself: "
-		     "nothing would be replicated. Advertise '%s:%d'; kchaos reaches it "
-		     "there, too",
+		     "nothing would be replicated. Advertise '%s:%d'",
 		     name, n->service->name, l->host, l->port, n->service->name,
 		     bound_port(n, l));
 	return false;
-}
-
-/* Clients may have a listener that works, and topics with one replica do, so this is no error. */
-static void warn_of_shared_replication(struct node_set *set, const struct kafka_node *n)
-{
-	const struct listener *l = listeners_find(&n->advertised,
-						  kafka_node_replication(n));
-	const struct kafka_node *other = l ? find_same_address(set, n, l) : NULL;
-
-	if (other && strcmp(listener_advertised_host(n, l), n->service->name) != 0)
-		diags_report(
-			set->diags, CODE_WARNING,
-			kafka_node_place(n, "advertised.listeners"),
-			"services '%s' and '%s' both advertise '%s:%d' to other brokers, so one of them cannot be replicated from: advertise '%s:%d' here",
-			n->service->name, other->service->name,
-			listener_advertised_host(n, l), l->port, n->service->name,
-			bound_port(n, l));
 }
 
 static const struct kafka_node *find_broker_without(const struct node_set *set,
@@ -374,7 +345,6 @@ void node_set_find_broker(struct node_set *set, struct kafka_node *n, struct nod
 		report_no_listener(set, n);
 		return;
 	}
-	warn_of_shared_replication(set, n);
 	reach_port(set, n, l->name, bound_port(n, l), &out->broker);
 	if (!out->broker.host)
 		return;

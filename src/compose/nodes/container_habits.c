@@ -214,11 +214,14 @@ bool service_starts_without_exec(const struct service *s)
 
 /* ---- data ---- */
 
-/* The vendors' images declare these as volumes, which Compose hands on to a new container. */
-static bool dir_is_image_volume(const char *dir)
+const char *image_volume_of(const char *dir)
 {
-	return path_below(dir, "/var/lib/kafka/data") ||
-	       path_below(dir, "/bitnami/kafka");
+	static const char *const volumes[] = {"/var/lib/kafka/data", "/bitnami/kafka"};
+
+	for (size_t i = 0; i < ARRAY_LEN(volumes); i++)
+		if (path_below(dir, volumes[i]))
+			return volumes[i];
+	return nullptr;
 }
 
 /* `dirs`: with commas. */
@@ -231,7 +234,7 @@ static bool service_has_bare_dir(const struct service *s, const char *dirs)
 		char *dir = xstrndup(dirs, n);
 
 		has |= !mounts_find(s->spec.mounts, s->spec.n_mounts, dir) &&
-		       !dir_is_image_volume(dir);
+		       !image_volume_of(dir);
 		free(dir);
 		dirs += n + strspn(dirs + n, ", ");
 	}

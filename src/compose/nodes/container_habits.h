@@ -12,6 +12,9 @@
 /* Does a shell stay between Docker and Kafka, without passing signals on? */
 bool service_starts_without_exec(const struct service *s);
 
+/* The volume that the vendors' images declare around a directory, which Compose hands on to a new container; or nullptr. */
+[[nodiscard]] const char *image_volume_of(const char *dir);
+
 /* Is a log directory neither on a mount of the Compose file nor on a volume of the vendors' images? */
 bool service_lacks_data_volume(const struct service *s);
 

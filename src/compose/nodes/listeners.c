@@ -81,6 +81,12 @@ const struct listener *listeners_find(const struct listeners *l, const char *nam
 	return NULL;
 }
 
+bool host_is_loopback(const char *host)
+{
+	return strcmp(host, "localhost") == 0 || str_starts(host, "127.") ||
+	       strcmp(host, "::1") == 0;
+}
+
 static bool parse_server(char *item, struct voter *out)
 {
 	out->id = -1;

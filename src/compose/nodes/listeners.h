@@ -1,5 +1,5 @@
 /*
- * listeners.h - Kafka's lists of listeners and voters, as texts; private to nodes/.
+ * listeners.h - Kafka's lists of listeners and voters, as texts.
  *
  * Owner: the caller; _release(). Threads: any. Fails: returns false on text that is no such list.
  */
@@ -24,6 +24,8 @@ bool listeners_parse(const char *text, struct listeners *out);
 void listeners_release(struct listeners *l);
 /* or NULL */
 const struct listener *listeners_find(const struct listeners *l, const char *name);
+
+[[nodiscard]] bool host_is_loopback(const char *host);
 
 /* id@host:port */
 struct voter {

@@ -1,5 +1,5 @@
 /*
- * node_set.h - the services of a model that are Kafka nodes; private to nodes/.
+ * node_set.h - the services of a model that are Kafka nodes.
  *
  * Owner: the caller; node_set_release(). Threads: one. Errors go to the diags, each
  * with the service's or the setting's place.

@@ -5,6 +5,7 @@
 #include "base/secret.h"
 #include "base/str.h"
 #include "base/word_list.h"
+#include "compose/nodes/image_variables.h"
 #include "compose/nodes/replacing.h"
 #include "compose/port_reservation.h"
 #include "model/kafka/image_maker.h"
@@ -59,20 +60,17 @@ static bool matters_to_applications(const char *key)
 /* NULL also for a variable that the old image does not read. */
 static const char *old_value(const struct replacing *x, const char *key)
 {
-	/* Bitnami's image takes these also without CFG_. */
-	static const char aliases[] =
-		"default.replication.factor delete.topic.enable log.flush.interval.messages "
-		"log.flush.interval.ms log.retention.bytes log.retention.hours log.segment.bytes "
-		"message.max.bytes num.partitions offsets.topic.replication.factor "
-		"socket.request.max.bytes transaction.state.log.min.isr "
-		"transaction.state.log.replication.factor";
 	const struct old_broker *b = &x->brokers[0];
 	const struct kafka_setting *s = settings_find(&b->settings, key);
 	const struct image_maker *maker = image_maker_of(b->service->spec.image);
+	SCOPED(text_free)
+	char *name = setting_variable(s && s->form == SETTING_CFG_VARIABLE
+					      ? maker_bitnami.prefix
+					      : maker_apache.prefix,
+				      key);
 
-	if (s && maker && s->form != SETTING_PROPERTY &&
-	    (s->form == SETTING_CFG_VARIABLE) != (maker == &maker_bitnami) &&
-	    !(maker == &maker_bitnami && word_list_has(aliases, key)))
+	if (s && s->at && maker && s->form != SETTING_PROPERTY &&
+	    !maker_reads_variable(maker, name))
 		return NULL;
 	return settings_get(&b->settings, key, NULL);
 }

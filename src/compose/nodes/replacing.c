@@ -105,12 +105,6 @@ const struct entrance *replacing_entrance(const struct replacing *x,
 	return NULL;
 }
 
-bool host_is_loopback(const char *host)
-{
-	return strcmp(host, "localhost") == 0 || str_starts(host, "127.") ||
-	       strcmp(host, "::1") == 0;
-}
-
 bool old_listener_is_foreign(const struct old_broker *b, const struct old_listener *l)
 {
 	return strpbrk(l->host, ".:{$") && !host_is_loopback(l->host) &&

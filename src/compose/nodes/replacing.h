@@ -6,6 +6,7 @@
 #ifndef NODES_REPLACING_H
 #define NODES_REPLACING_H
 
+#include "compose/nodes/listeners.h"
 #include "compose/nodes/survey.h"
 
 enum {
@@ -74,7 +75,6 @@ const struct entrance *replacing_entrance(const struct replacing *x,
 					  const struct old_listener *l);
 /* Is the advertised host neither a name that the broker has or can get, nor the loopback address? */
 bool old_listener_is_foreign(const struct old_broker *b, const struct old_listener *l);
-bool host_is_loopback(const char *host);
 
 /* ---- replace_security.c ---- */
 

@@ -7,9 +7,11 @@
 #include "base/properties.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "compose/nodes/image_variables.h"
 #include "compose/nodes/listeners.h"
 #include "compose/nodes/settings_file.h"
 #include "compose/service_files.h"
+#include "model/cluster/setting_names.h"
 #include "model/kafka/image_maker.h"
 
 /* ---- names of settings ---- */
@@ -169,14 +171,47 @@ static void add_defaults_of_kafka(struct settings *out)
 					    : "CONTROLLER://:9093");
 }
 
+static void add_defaults_of_bitnami(struct settings *out)
+{
+	settings_add_default(out, "controller.listener.names", "CONTROLLER");
+	for (size_t i = 0; !out->file && maker_defaults[i].key; i++)
+		settings_add_default(out, maker_defaults[i].key,
+				     maker_defaults[i].of_bitnami);
+}
+
+/* A custom image may have the roles in a file of its own. Then the voters and the listeners show them. */
+static void add_implied_roles(struct settings *out)
+{
+	const char *id = settings_get(out, "node.id", nullptr);
+	const char *quorum = settings_get(out, "controller.quorum.voters", nullptr);
+	const char *bound = settings_get(out, "listeners", nullptr);
+	SCOPED(voters_release) struct voters voters = {};
+	bool is_voter = false;
+	int64_t own;
+
+	if (!id || !str_to_int(id, &own) || !quorum || !bound ||
+	    !voters_parse(quorum, &voters) || settings_find(out, "zookeeper.connect"))
+		return;
+	for (size_t i = 0; i < voters.len; i++)
+		is_voter |= voters.items[i].id == own;
+	if (is_voter)
+		settings_add_default(out, "process.roles",
+				     strchr(bound, ',') ? "broker,controller"
+							: "controller");
+	else
+		settings_add_default(out, "process.roles", "broker");
+}
+
 /* Adds what the image sets by itself when the user does not. */
 static void settings_image_defaults(const struct service *s, struct settings *out)
 {
+	if (!settings_are_whole(s, out))
+		add_implied_roles(out);
 	if (image_is(s->spec.image, "confluentinc/confluent-local"))
 		add_defaults(out, confluent_local, ARRAY_LEN(confluent_local));
 	else if (image_maker_of(s->spec.image) == &maker_bitnami &&
 		 settings_find(out, "process.roles"))
-		settings_add_default(out, "controller.listener.names", "CONTROLLER");
+		add_defaults_of_bitnami(out);
 	else if (settings_find(out, "process.roles") && !settings_are_whole(s, out))
 		add_defaults_of_kafka(out);
 }
@@ -253,9 +288,21 @@ void settings_release(struct settings *s)
 	*s = (struct settings){0};
 }
 
+/* nullptr: the image is unknown, or the variables are written for another one, and have yet to be translated. */
+static const struct image_maker *service_maker_of_variables(const struct service *s)
+{
+	const struct image_maker *maker = image_maker_of(s->spec.image);
+	SCOPED(text_free)
+	char *roles = maker ? setting_variable(maker->prefix, "process.roles") : nullptr;
+
+	return roles && service_env(s, roles, nullptr) ? maker : nullptr;
+}
+
 /* The images write each variable into a properties file, so backslashes are read as there. */
 static void read_variables(const struct service *s, struct settings *out)
 {
+	const struct image_maker *maker = service_maker_of_variables(s);
+
 	for (size_t i = 0; i < s->n_env; i++) {
 		const struct env_var *v = &s->env[i];
 		SCOPED(text_free) char *key = setting_key(v->key);
@@ -264,7 +311,8 @@ static void read_variables(const struct service *s, struct settings *out)
 				      ? properties_unescape(v->value)
 				      : xstrdup(v->value);
 
-		if (key)
+		if (key && (!maker || maker_reads_variable(maker, v->key) ||
+			    !setting_is_of_nodes(key)))
 			(void)settings_set(out, key, value,
 					   str_starts(v->key, "KAFKA_CFG_")
 						   ? SETTING_CFG_VARIABLE

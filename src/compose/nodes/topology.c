@@ -228,6 +228,7 @@ static struct node_setup kafka_node_setup(const struct kafka_node *n)
 static void node_set_add_nodes(struct node_set *set, struct topology *out)
 {
 	node_set_choose_listener(set);
+	out->client_listener = xstrdup_or_null(set->client_listener);
 	for (size_t i = 0; i < set->len; i++) {
 		struct kafka_node *n = &set->nodes[i];
 		struct node *node = topology_add(out);

@@ -3,6 +3,7 @@
 #include "base/pattern.h"
 #include "base/properties.h"
 #include "base/str.h"
+#include "compose/nodes/image_variables.h"
 #include "compose/nodes/kafka_node.h"
 #include "compose/nodes/settings.h"
 #include "compose/nodes/settings_file.h"
@@ -34,53 +35,6 @@ static const char *const bitnami_only_variables[] = {"KAFKA_*_COMMAND",
 						     "KAFKA_MOUNTED_CONF_DIR",
 						     "KAFKA_SKIP_KRAFT_STORAGE_INIT",
 						     NULL};
-
-/* Settings that Bitnami's image also takes without CFG_; then they beat those with it. */
-static const char *const bitnami_aliases[] = {
-	"KAFKA_ADVERTISED_LISTENERS",
-	"KAFKA_AUTO_CREATE_TOPICS_ENABLE",
-	"KAFKA_BROKER_ID",
-	"KAFKA_CONTROLLER_QUORUM_VOTERS",
-	"KAFKA_DEFAULT_REPLICATION_FACTOR",
-	"KAFKA_DELETE_TOPIC_ENABLE",
-	"KAFKA_INTER_BROKER_LISTENER_NAME",
-	"KAFKA_LISTENERS",
-	"KAFKA_LISTENER_SECURITY_PROTOCOL_MAP",
-	"KAFKA_LOG_DIRS",
-	"KAFKA_LOG_FLUSH_INTERVAL_*",
-	"KAFKA_LOG_RETENTION_BYTES",
-	"KAFKA_LOG_RETENTION_HOURS",
-	"KAFKA_LOG_SEGMENT_BYTES",
-	"KAFKA_MESSAGE_MAX_BYTES",
-	"KAFKA_NODE_ID",
-	"KAFKA_NUM_IO_THREADS",
-	"KAFKA_NUM_NETWORK_THREADS",
-	"KAFKA_NUM_PARTITIONS",
-	"KAFKA_NUM_RECOVERY_THREADS_PER_DATA_DIR",
-	"KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR",
-	"KAFKA_PROCESS_ROLES",
-	"KAFKA_SOCKET_*_BYTES",
-	"KAFKA_TRANSACTION_STATE_LOG_MIN_ISR",
-	"KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR",
-	"KAFKA_ZOOKEEPER_CONNECT",
-	NULL};
-
-static const char *const bitnami_old_names[][2] = {
-	{"KAFKA_LOGS_DIRS", "KAFKA_LOG_DIRS"},
-	{"KAFKA_MAX_MESSAGE_BYTES", "KAFKA_MESSAGE_MAX_BYTES"},
-	{"KAFKA_SEGMENT_BYTES", "KAFKA_LOG_SEGMENT_BYTES"},
-};
-
-/* Bitnami lays its variables over Kafka's sample file for one node; the others begin with an empty file. */
-static const struct {
-	const char *key, *of_kafka, *of_bitnami;
-} maker_defaults[] = {
-	{"offsets.topic.replication.factor", "3", "1"},
-	{"transaction.state.log.replication.factor", "3", "1"},
-	{"transaction.state.log.min.isr", "2", "1"},
-	{"share.coordinator.state.topic.replication.factor", "3", "1"},
-	{"share.coordinator.state.topic.min.isr", "2", "1"},
-};
 
 /* That of apache/kafka. Confluent's image has none, and Bitnami's takes another one on each node. */
 static const char default_cluster_id[] = "5L6g3nShT-eMCtK--X86sw";
@@ -159,25 +113,17 @@ static void translate_cluster_id(struct translation *t)
 
 /* ---- from one prefix to the other ---- */
 
-static const char *bitnami_present_name(const char *name)
-{
-	for (size_t i = 0; i < ARRAY_LEN(bitnami_old_names); i++)
-		if (strcmp(name, bitnami_old_names[i][0]) == 0)
-			return bitnami_old_names[i][1];
-	return name;
-}
-
 /* Of two variables for one setting, the one of higher rank counts. */
 enum variable_rank { RANK_IGNORED, RANK_USUAL, RANK_ALIAS, RANK_COUNT };
 
 static enum variable_rank variable_rank(const struct translation *t, const char *name)
 {
-	bool is_bitnami = t->from == &maker_bitnami;
-
-	if (is_bitnami && name_matches_any(bitnami_present_name(name), bitnami_aliases))
+	if (t->from == &maker_bitnami && bitnami_has_alias(name))
 		return RANK_ALIAS;
-	return str_starts(name, maker_bitnami.prefix) == is_bitnami ? RANK_USUAL
-								    : RANK_IGNORED;
+	return maker_reads_variable(t->from, name) ||
+			       (t->from != &maker_bitnami && !str_starts(name, "KAFKA_"))
+		       ? RANK_USUAL
+		       : RANK_IGNORED;
 }
 
 static void rename_setting(struct translation *t, const struct env_var *v)
@@ -353,7 +299,7 @@ static void add_listener_defaults(struct translation *t)
 
 static void add_topic_defaults(struct translation *t)
 {
-	for (size_t i = 0; i < ARRAY_LEN(maker_defaults); i++)
+	for (size_t i = 0; maker_defaults[i].key; i++)
 		if (t->to == &maker_bitnami)
 			translation_set_default(t, maker_defaults[i].key,
 						maker_defaults[i].of_kafka,

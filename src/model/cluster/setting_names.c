@@ -189,6 +189,33 @@ const char *setting_nearest_of_nodes(const char *name)
 			   sizeof(*node_setting_names));
 }
 
+/* "unclean.leader.election" and "insync.replicas" each lack one word. */
+static bool setting_lacks_word(const char *name, const char *whole)
+{
+	const char *first_dot = strchr(whole, '.');
+	const char *last_dot = strrchr(whole, '.');
+
+	if (!first_dot || !strchr(name, '.'))
+		return false;
+	return str_is(name, first_dot + 1) ||
+	       (strlen(name) == (size_t)(last_dot - whole) && str_starts(whole, name));
+}
+
+const char *setting_meant_of_nodes(const char *name)
+{
+	/* Shorter names, such as "jmx.port", are near to others by chance. */
+	constexpr size_t least_length = 12;
+
+	if (setting_is_of_nodes(name))
+		return nullptr;
+	if (setting_default_on_nodes(name) || strlen(name) < least_length)
+		return setting_default_on_nodes(name);
+	for (size_t i = 0; i < ARRAY_LEN(node_setting_names); i++)
+		if (setting_lacks_word(name, node_setting_names[i]))
+			return node_setting_names[i];
+	return setting_nearest_of_nodes(name);
+}
+
 const char *setting_nearest_of_topics(const char *name)
 {
 	return str_nearest(name, topic_setting_names, ARRAY_LEN(topic_setting_names),

@@ -16,6 +16,8 @@ bool setting_is_unreported(const char *name);
 
 /* Each may return NULL. */
 const char *setting_nearest_of_nodes(const char *name);
+/* For a name that no node knows: the one that was surely meant. */
+const char *setting_meant_of_nodes(const char *name);
 const char *setting_nearest_of_topics(const char *name);
 /* "log.retention.ms" for "retention.ms", and back. */
 const char *setting_default_on_nodes(const char *of_topics);

@@ -38,6 +38,7 @@ void topology_release(struct topology *t)
 	free(t->project);
 	free(t->image);
 	free(t->image_id);
+	free(t->client_listener);
 	free(t->servers);
 	address_book_free(t->addresses);
 	text_list_release(&t->observed_topics);

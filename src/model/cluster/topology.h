@@ -88,6 +88,8 @@ struct topology {
 	struct node *aux_services;
 	size_t n_aux_services;
 	enum quorum_kind quorum;
+	/* name of the listener that the clients of kchaos use; NULL: unknown */
+	char *client_listener;
 	/* of the Compose file's Kafka; a run records it in its header */
 	struct replacement replacement;
 	struct hosts hosts; /* none: all nodes run on one Docker daemon */

@@ -72,17 +72,47 @@ static const char *cause_in_joined_line(const char *line, size_t n,
 	return at;
 }
 
-void log_cause(const char *log, char *out, size_t cap)
+/* A logger's line often says only that something has failed, and the exception below it says what. */
+static const char *line_or_its_exception(const char *line)
 {
-	const char *at, *sign = NULL;
-	size_t n;
+	const char *next = line + strcspn(line, "\n");
+
+	if (*line != '[' || !*next++)
+		return line;
+
+	size_t name = strcspn(next, ": \r\n");
+	SCOPED(text_free) char *type = xstrndup(next, name);
+
+	return next[name] == ':' &&
+			       (str_ends(type, "Exception") || str_ends(type, "Error"))
+		       ? next
+		       : line;
+}
+
+static const char *log_find_sign(const char *log)
+{
+	const char *sign = nullptr;
 
 	for (size_t i = 0; i < ARRAY_LEN(signs) && !sign; i++)
 		sign = strstr(log, signs[i]);
+	return sign;
+}
+
+bool log_has_error(const char *log)
+{
+	return log_find_sign(log);
+}
+
+void log_cause(const char *log, char *out, size_t cap)
+{
+	const char *at, *sign = log_find_sign(log);
+	size_t n;
+
 	at = sign ? line_begin(log, sign) : log_last_line(log);
 	n = strcspn(at, "\r\n");
 	if (at > log && n > 9 && strncmp(at + n - 9, "see above", 9) == 0)
 		at = line_begin(log, at - 1);
+	at = line_or_its_exception(at);
 	while (*at == ' ' || *at == '\t')
 		at++;
 	n = strcspn(at, "\r\n");

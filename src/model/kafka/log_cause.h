@@ -12,6 +12,8 @@
  * line at FATAL or ERROR, a message of the entrypoint; else the last line. "" when the log is empty;
  * what does not fit is cut off between words. */
 void log_cause(const char *log, char *out, size_t cap);
+/* Otherwise log_cause() gives its last line. */
+[[nodiscard]] bool log_has_error(const char *log);
 
 /* The same for any program: the last line that is not indented, as the frames of a stack trace are.
  * After the cause of a Java exception, lines at INFO are those of the shutdown, and do not count.

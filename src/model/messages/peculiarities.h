@@ -31,15 +31,7 @@
 	  "укажите узлам сервер имён, который отвечает, или уберите `dns:`, если он задан в файле Compose") \
 	/* the write-up */ \
 	X(PECULIAR_LESSON, "{0}. To fix this, {1}.", "{0}. Чтобы это исправить, {1}.") \
-	X(PECULIAR_KILLED, "{0} (Docker had to kill {1})", "{0} (Docker завершил {1} принудительно)") \
-	/* validate */ \
-	X(PECULIAR_FILE_EXEC, "on {0}, a shell starts Kafka without `exec`, so a stop has the effect of a crash", \
-	  "на {0} оболочка запускает Kafka без `exec`, поэтому остановка действует как авария") \
-	X(PECULIAR_FILE_VOLUME, "the data of {0} is on no volume of this file, and kchaos adds one, so the run will not show that a new container starts empty", \
-	  "для данных {0} в файле нет тома, и kchaos добавит его, поэтому прогон не покажет, что новый контейнер запускается пустым") \
-	X(PECULIAR_FILE_DNS, "`dns:` is set on {0}: if those servers do not answer, looking up the name of a stopped node hangs and delays elections", \
-	  "на {0} задан `dns:`: если эти серверы не отвечают, поиск адреса остановленного узла зависает и задерживает выборы") \
-	X(PECULIAR_FILE_DNS_FIX, "remove it unless the nodes need it", "уберите его, если он не нужен узлам")
+	X(PECULIAR_KILLED, "{0} (Docker had to kill {1})", "{0} (Docker завершил {1} принудительно)")
 /* clang-format on */
 
 #endif

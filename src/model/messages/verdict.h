@@ -153,6 +153,10 @@
 	X(NONE_ACKNOWLEDGED, "no record was acknowledged", "не подтверждено ни одной записи") \
 	X(STATE_PARTLY_UNKNOWN, "the nodes did not report their state at the time that decides", "в решающий момент узлы не сообщали о своём состоянии") \
 	X(NO_CONTROLLER_SEEN, "no active controller was seen at any time of the run", "за весь прогон активный контроллер не наблюдался") \
+	X(ONE_LATE_RECORD, "but one late record decides nothing", "но одна опоздавшая запись ничего не решает") \
+	X(EXPECT_RESUMES, "available again within {0}{1}", "снова доступно не позже чем через {0}{1}") \
+	X(RESUMED_AFTER, "{0} was available again after {1}", "{0}: снова доступно через {1}") \
+	X(NOT_RESUMED_AFTER, "{0} was still unavailable after {1}", "{0}: всё ещё недоступно через {1}") \
 	X(HIT_BY_ACTION, "without {0} that the first fault hit", "не считая {0}, затронутых первым отказом") \
 	/* the user's command */ \
 	X(EXPECT_COMMAND, "exit code 0 of '{0}'", "команда `{0}` завершается с кодом 0") \

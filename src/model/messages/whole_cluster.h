@@ -64,6 +64,16 @@
 	X(WEAKNESS, "{0}: {1}", "{0}: {1}") \
 	X(CLUSTER_TOO_SMALL, "the cluster is too small for the scenario, so no load ran and no fault was injected", \
 	  "кластер слишком мал для сценария, поэтому не было ни нагрузки, ни отказов") \
+	X(SURVIVES_REPLACED, "the nodes are those of kchaos, not of the Compose file", "узлы созданы kchaos, а не взяты из Compose-файла") \
+	/* the review of the Compose file */ \
+	X(EXPECT_RISKS, "{0} risks in the Compose file", "рисков в Compose-файле: {0}") \
+	X(NO_RISKS, "no risk", "рисков нет") \
+	X(RISKS_FOUND, "{0} {0:risk|risks}: {1}", "{0} {0:риск|риска|рисков}: {1}") \
+	X(RISKS_ACCEPTED, "accepted risks: {0}", "принятые риски: {0}") \
+	X(RISKS_IN_FILE, "the Compose file has {0}; `kchaos validate` shows the lines", "в Compose-файле {0}; строки показывает `kchaos validate`") \
+	X(NOT_REVIEWED, "these nodes were not started from the Compose file as it is, so nothing was reviewed", \
+	  "эти узлы запущены не по Compose-файлу как он есть, поэтому он не проверялся") \
+	X(LOAD_LISTENER, "the load used listener {0}", "нагрузка шла через слушатель {0}") \
 	/* what was not checked */ \
 	X(NOT_CHECKED, "not checked: {0}", "не проверено: {0}") \
 	X(UNKNOWN_TOPICS, "the replicas of the topics (not recorded)", "реплики топиков (данные не сохранены)") \

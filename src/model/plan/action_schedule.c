@@ -77,6 +77,10 @@ static int schedule_await(const struct action_schedule *s, struct awaited_condit
 	int64_t until_ns = schedule_now(s) + limit_ns;
 
 	while (!schedule_holds(s, c, seen)) {
+		SCOPED(strbuf_release) struct strbuf why = STRBUF_INIT;
+
+		if (s->ops->is_futile && s->ops->is_futile(s->arg, c.kind, c.want, &why))
+			return err_set(e, CODE_IN_VAIN, "%s", strbuf_text(&why));
 		if (schedule_now(s) >= until_ns)
 			return err_set(e, CODE_IN_VAIN, "timed out after %s: %s",
 				       DURATION_TEXT(limit_ns), strbuf_text(seen));

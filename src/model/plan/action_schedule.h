@@ -30,6 +30,9 @@ struct schedule_ops {
 	bool (*is_back)(void *arg, int32_t node, struct strbuf *seen);
 	/* And for condition_quorum_spares(). */
 	bool (*is_spared)(void *arg, int32_t node, struct strbuf *seen);
+	/* Has a node ended by itself that the condition needs? `kind` NULL: a wait for a restarted node. May be NULL. */
+	bool (*is_futile)(void *arg, const char *kind, const char *want,
+			  struct strbuf *why);
 };
 
 struct action_schedule {

@@ -35,3 +35,9 @@ int64_t condition_look_ns(const char *key)
 
 	return (needs_request ? 200 : 50) * NS_PER_MS;
 }
+
+bool condition_needs_all_nodes(const char *kind, const char *want)
+{
+	return condition_named(kind) == CONDITION_NODES ||
+	       (condition_named(kind) == CONDITION_ISR && str_is(want, "full"));
+}

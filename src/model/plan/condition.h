@@ -68,4 +68,7 @@ int64_t condition_look_ns(const char *key);
 /* False for what names no condition. */
 bool condition_is_told_by(const char *key, enum condition_source source);
 
+/* Can it hold only while every node runs? */
+[[nodiscard]] bool condition_needs_all_nodes(const char *kind, const char *want);
+
 #endif

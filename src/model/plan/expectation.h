@@ -64,6 +64,8 @@ enum expect_trait {
 
 	/* The run executes its key `run` whenever the application has drained, and records each result. */
 	EXPECT_IS_INVARIANT = 1 << 27,
+	/* It judges the findings of the review of the Compose file. */
+	EXPECT_OF_REVIEW = 1 << 28,
 };
 
 /* What a failure means for the user, worst first. A weak design explains the outages below it. */

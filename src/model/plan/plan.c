@@ -169,6 +169,7 @@ void plan_release(struct plan *p)
 		free(p->accepted[i].reason);
 	}
 	free(p->accepted);
+	text_list_release(&p->accepted_risks);
 	for (size_t i = 0; i < p->n_setup; i++) {
 		free(p->setup[i].run);
 		free(p->setup[i].service);

@@ -417,6 +417,8 @@ struct plan {
 	char *ignored;
 	struct accepted_finding *accepted;
 	size_t n_accepted;
+	/* Rules of the review. Not recorded, because the findings are. */
+	struct text_list accepted_risks;
 	struct setup_step *setup;
 	size_t n_setup;
 	struct topic_plan *topics;

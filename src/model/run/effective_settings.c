@@ -134,6 +134,13 @@ static bool controllers_set_min_isr(const struct effective_settings *s)
 		       SETTING_VERSION) >= 401;
 }
 
+unsigned setting_role(const struct effective_settings *s, enum setting_id id)
+{
+	if (id == SETTING_MIN_ISR && controllers_set_min_isr(s))
+		return ROLE_CONTROLLER;
+	return kafka_setting_rows[id].role;
+}
+
 struct setting_value cluster_setting_at(const struct effective_settings *s,
 					enum setting_id id, int64_t at_ns)
 {

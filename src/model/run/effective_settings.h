@@ -66,6 +66,10 @@ struct setting_value node_setting_at(const struct effective_settings *s, int32_t
 struct setting_value cluster_setting_at(const struct effective_settings *s,
 					enum setting_id id, int64_t at_ns);
 
+/* enum role: the nodes whose files decide the setting, in this version of Kafka. */
+[[nodiscard]] unsigned setting_role(const struct effective_settings *s,
+				    enum setting_id id);
+
 int64_t setting_or_default(struct setting_value v, enum setting_id id);
 
 /* ---- sources ---- */

@@ -10,6 +10,7 @@ void run_header_release(struct run_header *h)
 	plan_release(&h->plan);
 	topology_release(&h->topology);
 	replacement_release(&h->replacement);
+	review_release(&h->review);
 	params_release(&h->environment);
 	params_release(&h->client_defaults);
 	*h = (struct run_header){0};

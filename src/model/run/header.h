@@ -4,6 +4,7 @@
 #ifndef MODEL_RUN_HEADER_H
 #define MODEL_RUN_HEADER_H
 
+#include "model/cluster/review.h"
 #include "model/cluster/topology.h"
 #include "model/plan/plan.h"
 
@@ -27,6 +28,8 @@ struct run_header {
 	struct topology topology;
 	/* that of the topology, and the topics that the run has raised */
 	struct replacement replacement;
+	/* of the Compose file, with what the run has added */
+	struct review review;
 	/* versions and hardware: librdkafka, engine, kernel, cpus, memory, image, ...; for
 	 * reports only */
 	struct params environment;

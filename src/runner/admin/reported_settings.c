@@ -2,6 +2,7 @@
 
 #include "base/mem.h"
 #include "base/word_list.h"
+#include "kafka/client/call.h"
 #include "runner/admin/node_query.h"
 
 #define REPORTED_SETTINGS_NS (10 * NS_PER_S)
@@ -77,6 +78,30 @@ bool admin_topic_settings(struct cluster *c, const char *topic, struct params *o
 {
 	return reported_settings_read(c, SIDE_BROKER, NULL,
 				      (struct settings_question){topic, out});
+}
+
+/* A broker describes only its own settings. */
+const struct node *admin_broker_at(const struct topology *t, uint16_t port)
+{
+	constexpr int64_t call_ms = 1000;
+	SCOPED(kconn_release) struct kconn conn;
+	struct err silent = {};
+
+	kconn_init(&conn, "127.0.0.1", port, "kchaos-listeners");
+	for (const struct node *n = t->nodes; n < t->nodes + t->len; n++) {
+		struct config_view view = {};
+
+		if (kcall_open(&conn, call_ms, &silent) < 0 ||
+		    kcall_node_configs(&conn, n->id, &view, call_ms, &silent) < 0)
+			return nullptr;
+
+		bool is_its = view.error == KERR_NONE;
+
+		response_release(&describe_configs_response, &view);
+		if (is_its)
+			return n;
+	}
+	return nullptr;
 }
 
 bool logged_node_settings(const char *log, struct params *out)

@@ -20,6 +20,8 @@ enum reported_source {
 
 bool admin_node_settings(struct cluster *c, const struct node *n, struct params *out);
 bool admin_topic_settings(struct cluster *c, const char *topic, struct params *out);
+/* The broker that answers in plain text at this port of the host; nullptr: none does. */
+[[nodiscard]] const struct node *admin_broker_at(const struct topology *t, uint16_t port);
 /* From the log of a node, which may leave some out. */
 bool logged_node_settings(const char *log, struct params *out);
 

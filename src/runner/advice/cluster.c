@@ -39,6 +39,16 @@ void advise_on_exits(struct advice_search *s)
 			(void)advise((struct fix_case){s, FIX_EXIT, .name = n->name,
 						       .exit = &s->f->exits[i]});
 	}
+	for (size_t i = 0;
+	     i < s->f->n_exits && !s->found.len && !params_get(&s->x->params, "at_least");
+	     i++) {
+		const struct exit_finding *x = &s->f->exits[i];
+
+		if (x->cause && !x->from_outside &&
+		    topology_by_id(&s->f->run->header.topology, x->node) &&
+		    expectation_counts_exit(s->f, s->x, x))
+			advise_hint(s, MESSAGE(EXIT_CAUSE, x->cause));
+	}
 }
 
 static void advise_on_partition(struct advice_search *s, const char *topic,

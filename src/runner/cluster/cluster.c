@@ -62,6 +62,7 @@ void topology_copy_into(struct topology *to, const struct topology *from)
 				.image = xstrdup_or_null(from->image),
 				.image_id = xstrdup_or_null(from->image_id),
 				.quorum = from->quorum,
+				.client_listener = xstrdup_or_null(from->client_listener),
 				.has_login_inside = from->has_login_inside};
 	hosts_copy(&to->hosts, &from->hosts);
 	replacement_copy(&to->replacement, &from->replacement);

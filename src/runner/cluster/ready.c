@@ -335,30 +335,47 @@ static int readiness_check_names(struct readiness *r, struct err *e)
 	return 0;
 }
 
-static int readiness_fail(struct readiness *r, struct err *e)
-{
-	struct strbuf log = STRBUF_INIT;
-	struct err ignored = {0};
-	/* The decisive words of an exception are its last ones; with the rest it fits an err. */
-	char state[96] = "", cause[340] = "";
+/* The decisive words of an exception are its last ones; with the rest they fit an err. */
+constexpr size_t READY_CAUSE_MAX = 340;
 
+/* The last line of a node that still runs says nothing. Then `out` stays empty, unless its log has an error. */
+static void readiness_read_cause(struct readiness *r, const struct node *n,
+				 bool has_ended, char out[READY_CAUSE_MAX])
+{
+	SCOPED(strbuf_release) struct strbuf log = STRBUF_INIT;
+	struct err ignored = {};
+
+	if (cluster_log_tail(&r->cluster->base, n, TAIL_LINES, &log, &ignored) < 0)
+		return;
+	log_debug("cluster", "last lines of %s:\n%s", n->name, strbuf_text(&log));
+	if (has_ended || log_has_error(strbuf_text(&log)))
+		log_cause(strbuf_text(&log), out, READY_CAUSE_MAX);
+}
+
+static int readiness_fail(struct readiness *r, bool has_ended, struct err *e)
+{
+	const struct topology *t = &r->cluster->base.topology;
+	double waited_s = ns_to_s(clock_now(&r->clock));
+	char state[96] = "", cause[READY_CAUSE_MAX] = "";
+
+	for (size_t i = 0; !r->culprit && i < t->len; i++) {
+		readiness_read_cause(r, &t->nodes[i], false, cause);
+		if (*cause)
+			return err_set(
+				e, CODE_NOT_READY,
+				"the cluster is not ready after %.0f s: %s; %s runs, and its log says: %s",
+				waited_s, r->missing, node_title(&t->nodes[i]).text,
+				cause);
+	}
 	if (!r->culprit)
 		return err_set(e, CODE_NOT_READY,
-			       "the cluster is not ready after %.0f s: %s",
-			       ns_to_s(clock_now(&r->clock)), r->missing);
-	(void)readiness_inspect_container(r, r->culprit, state, sizeof(state));
-	if (cluster_log_tail(&r->cluster->base, r->culprit, TAIL_LINES, &log, &ignored) ==
-	    0) {
-		log_debug("cluster", "last lines of %s:\n%s", r->culprit->name,
-			  strbuf_text(&log));
-		log_cause(strbuf_text(&log), cause, sizeof(cause));
-	}
-	(void)err_set(e, CODE_NODE_ENDED,
-		      "the cluster is not ready after %.0f s: %s; %s; its log says: %s",
-		      ns_to_s(clock_now(&r->clock)), r->missing, state,
-		      *cause ? cause : "(nothing)");
-	strbuf_release(&log);
-	return -1;
+			       "the cluster is not ready after %.0f s: %s", waited_s,
+			       r->missing);
+	has_ended |= readiness_inspect_container(r, r->culprit, state, sizeof(state));
+	readiness_read_cause(r, r->culprit, has_ended, cause);
+	return err_set(e, CODE_NODE_ENDED,
+		       "the cluster is not ready after %.0f s: %s; %s; its log says: %s",
+		       waited_s, r->missing, state, *cause ? cause : "(no error)");
 }
 
 /* A node that has just started may not have its users yet. If it still refuses them later, waiting does not help. */
@@ -418,8 +435,11 @@ static int wait_until_ready(struct readiness *r, int64_t timeout_ns, struct err 
 			return check_library(r, e);
 		if (check_logins(r, e) < 0 || readiness_check_names(r, e) < 0)
 			return -1;
-		if (someone_ended(r) || clock_now(&r->clock) >= timeout_ns)
-			return readiness_fail(r, e);
+
+		bool has_ended = someone_ended(r);
+
+		if (has_ended || clock_now(&r->clock) >= timeout_ns)
+			return readiness_fail(r, has_ended, e);
 		if (!readiness_report_progress(r, line))
 			return err_set(e, CODE_INTERRUPTED,
 				       "interrupted while waiting for the cluster");

@@ -46,6 +46,12 @@ static void availability_check_limit(struct evaluation *j, const struct target *
 			  message_units("%.5g %%", r.value / 1e4));
 	if (s.served > 0 && s.served < s.due) /* one record more or less */
 		r.bar = 1e6 / (double)s.due;
+	/* One late record is what any busy machine causes, and a short phase has too few records to allow for it. */
+	if (!at_most && r.limit < 1e6 && s.served + 1 == s.due &&
+	    t->scheduled_load->late > 0 && s.served > 0 && r.value < r.limit) {
+		r.tolerance = r.bar;
+		message_append(&r.observed, ", ", MESSAGE_PLAIN(ONE_LATE_RECORD));
+	}
 	if (at_most && !r.caveat)
 		r.caveat = evaluation_sparse_load(j, t, DENSE_NS);
 	if (measured_value_passes(&r))
@@ -97,6 +103,7 @@ static const struct expect_row available_expectation = {
 	.help = "share of the scheduled records that succeeded in time",
 	.scope = EXPECT_ANYWHERE,
 	.fields = available_fields,
+	.shorthand = "at_least",
 	.one_of = EXPECT_LIMITS,
 	.example = "available: {operation: produce, at_least: 99.9%}",
 	.advice = SEARCH_OUTAGES,

@@ -17,7 +17,7 @@ struct caveat *evaluation_earlier_until_caveat(const struct evaluation *j)
 	size_t end = j->x->phase < 0 ? j->plan->n_phases : (size_t)j->x->phase + 1;
 	struct caveat *caveat = NULL;
 
-	for (size_t i = 0; !caveat && i + 1 < end; i++)
+	for (size_t i = 0; !caveat && !j->ignores_waits && i + 1 < end; i++)
 		if (until_is_assumed(&j->plan->phases[i].until))
 			caveat = evaluation_until_caveat(j->f, i);
 	return caveat;

@@ -1,6 +1,8 @@
 #include "runner/expect/evaluation.h"
 
 #include "base/mem.h"
+#include "base/str.h"
+#include "model/plan/action.h"
 #include "runner/analyse/findings/phase_name.h"
 
 enum { FEWEST_RECORDS = 10 }; /* for a claim of unavailability */
@@ -82,7 +84,9 @@ static void evaluation_keep_worst(struct evaluation *j, enum verdict v, bool clo
 
 static double measured_value_excess(const struct measured_value *r)
 {
-	return r->at_most ? r->value - r->limit : r->limit - r->value;
+	double excess = r->at_most ? r->value - r->limit : r->limit - r->value;
+
+	return excess > 0 && excess <= r->tolerance ? 0 : excess;
 }
 
 bool measured_value_fails(const struct measured_value *r)
@@ -224,6 +228,9 @@ static struct caveat *action_caveat(const struct evaluation *j, size_t phase,
 	if (!a)
 		return caveat_new(CODE_ACTION_UNPROVEN,
 				  MESSAGE(ACTION_NOT_EXECUTED, kind, p->name));
+	if (a->failed && j->ignores_waits && a->traits & ACTION_WAITS &&
+	    str_is(a->code, code_text(CODE_IN_VAIN)))
+		return NULL;
 	if (a->failed)
 		return failed_caveat(j, a, phase);
 	if (a->effective_ns == NEVER)

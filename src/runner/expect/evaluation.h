@@ -20,6 +20,8 @@ struct evaluation {
 	const struct plan *plan;
 	const struct expect_plan *x;
 	bool strict;
+	/* A wait that has timed out is no caveat. */
+	bool ignores_waits;
 	/* Set by the evaluator; as in expect_result. */
 	bool is_idle, is_accepted;
 	int64_t from_ns, to_ns; /* the phase, or the measurement */
@@ -54,6 +56,8 @@ void caveat_free(struct caveat *d);                             /* takes NULL */
 struct state_needs;
 struct measured_value {
 	double value, bar, limit;
+	/* It may miss the limit by this much. */
+	double tolerance;
 	bool at_most;            /* the limit's direction */
 	struct message observed; /* taken */
 	struct caveat *caveat;   /* taken; NULL: none */

@@ -272,6 +272,7 @@ static const struct expect_row outage_expectation = {
 	.help = "longest time in which a partition was unavailable",
 	.scope = EXPECT_ANYWHERE,
 	.fields = outage_fields,
+	.shorthand = "at_most",
 	.some_of = EXPECT_LIMITS,
 	.example = "outage: {operation: produce, at_most: 5s}",
 	.outage_limits = "at_most",

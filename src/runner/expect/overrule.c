@@ -22,6 +22,10 @@ static struct caveat *overrule_by_course(const struct overruling *o)
 
 	if (o->result->needs_no_course)
 		return NULL;
+	/* Clients that are not served, and partitions that are down, are the reason why such a wait times out. */
+	j.ignores_waits = o->result->verdict == VERDICT_FAIL &&
+			  (expect_wants_service(j.x) ||
+			   expect_is(j.x, EXPECT_OF_ALL_PARTITIONS));
 	return evaluation_course_caveat(&j);
 }
 
@@ -31,8 +35,9 @@ static bool result_rests_on_outcomes(const struct expect_result *r)
 	if (r->verdict == VERDICT_FAIL)
 		return expect_is(r->expect, EXPECT_OF_SERVICE) &&
 		       !expect_wants_service(r->expect);
-	return r->verdict == VERDICT_PASS ? !expect_is(r->expect, EXPECT_OF_DESIGN)
-					  : r->code == CODE_NO_DEMAND;
+	return r->verdict == VERDICT_PASS
+		       ? !expect_is(r->expect, EXPECT_OF_DESIGN | EXPECT_OF_REVIEW)
+		       : r->code == CODE_NO_DEMAND;
 }
 
 static struct caveat *overrule_by_missing_outcomes(const struct overruling *o)
@@ -56,7 +61,7 @@ static struct caveat *overrule_by_accepted_finding(const struct overruling *o)
 {
 	struct doubt d = {0};
 
-	if (o->result->is_accepted)
+	if (o->result->is_accepted && !expect_is(o->result->expect, EXPECT_OF_DESIGN))
 		d = findings_acceptance_doubt(o->f, expect_counts(o->result->expect));
 	return d.code ? caveat_new(d.code, d.text) : NULL;
 }
@@ -182,7 +187,7 @@ static const struct overrule_row {
 	/* The phase timed out before the state that it waited for. */
 	{overrule_by_own_until, OVER_PASS, 0},
 	/* The cluster was only described, without load or faults. */
-	{overrule_by_small_cluster, OVER_ANY, EXPECT_OF_DESIGN},
+	{overrule_by_small_cluster, OVER_ANY, EXPECT_OF_DESIGN | EXPECT_OF_REVIEW},
 	/* The run ended because its load was not served before the first fault. What was lost is lost all the same. */
 	{overrule_by_overload, OVER_FAIL | OVER_INCONCLUSIVE | OVER_ACCEPTED,
 	 EXPECT_ANY_LOAD},

@@ -10,18 +10,39 @@ static struct caveat *survives_caveat(const struct cluster_design *d)
 	return caveat_new(CODE_NOT_OBSERVED, MESSAGE(NOT_CHECKED, all));
 }
 
+static bool survives_accepts(const struct review *review, const struct weakness *w)
+{
+	SCOPED(text_list_release) struct text_list accepted = {};
+
+	review_list_rules(review, true, &accepted);
+	return w->place == PLACE_NODES &&
+	       text_list_has(&accepted, review_rule_names[weakness_rule(w)]);
+}
+
 /* A weakness is a fact, whatever else is unknown and however the run went. */
 static void evaluate_survives(struct evaluation *j, struct message *expected)
 {
 	const struct cluster_design *d = &j->f->design;
-	struct measured_value r = {.value = (double)d->n_weaknesses, .at_most = true};
+	const struct run_header *h = &j->f->run->header;
+	const struct weakness *first = nullptr;
+	struct measured_value r = {.at_most = true};
+	size_t n = 0;
 
+	for (size_t i = 0; i < d->n_weaknesses; i++)
+		if (!survives_accepts(&h->review, &d->weaknesses[i]) && n++ == 0)
+			first = &d->weaknesses[i];
+	r.value = (double)n;
 	*expected = MESSAGE_PLAIN(EXPECT_SURVIVES);
 	if (d->n_weaknesses) {
 		r.observed = MESSAGE(DOES_NOT_SURVIVE, cluster_design_mistakes(d));
-		r.brief = MESSAGE(FAILED_DESIGN, d->weaknesses[0].mistake);
-		if (d->n_weaknesses > 1)
-			r.brief = MESSAGE(STORY_MORE, r.brief, d->n_weaknesses - 1);
+		j->is_accepted = !first;
+		if (first)
+			r.brief = MESSAGE(FAILED_DESIGN, first->mistake);
+		if (n > 1)
+			r.brief = MESSAGE(STORY_MORE, r.brief, n - 1);
+	} else if (h->replacement.nodes > 0) {
+		r.observed = MESSAGE_PLAIN(SURVIVES_REPLACED);
+		j->is_idle = true;
 	} else if (d->n_unknown) {
 		evaluation_add_caveat(j, survives_caveat(d));
 		return;

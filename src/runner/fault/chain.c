@@ -177,6 +177,18 @@ static bool chain_is_spared(void *arg, int32_t node, struct strbuf *seen)
 	return condition_quorum_spares(node, &w, seen);
 }
 
+static bool chain_is_futile(void *arg, const char *kind, const char *want,
+			    struct strbuf *why)
+{
+	const struct action_ctx *ctx = ((struct chain *)arg)->ctx;
+	SCOPED(view_release) struct view view = {};
+
+	if (kind && !condition_needs_all_nodes(kind, want))
+		return false;
+	action_view(ctx, &view);
+	return view_has_ended_node(&view, ctx->cluster, ctx->journal, why);
+}
+
 static int chain_is_down(void *arg, int32_t id, struct err *e)
 {
 	const struct action_ctx *ctx = ((struct chain *)arg)->ctx;
@@ -205,6 +217,7 @@ void chain_init(struct chain *s, struct action_ctx *ctx)
 						.holds = chain_holds,
 						.is_back = chain_is_back,
 						.is_spared = chain_is_spared,
+						.is_futile = chain_is_futile,
 						.run = chain_run,
 						.is_down = chain_is_down,
 						.controller = chain_controller};

@@ -153,8 +153,7 @@ static const struct action_row corrupt_row = {
 	.example = "corrupt: {node: stopped, what: payments/0, how: truncate}",
 	.needs = "a stopped node with its log directory on a volume",
 	.proven = "size or checksum of the log segment have changed",
-	.undone =
-		"not possible; use wipe-disk, and the node copies its replicas from the other brokers",
+	.undone = "not possible; use wipe-disk",
 	.bounds = corrupt_bounds,
 	.shorthand = "node",
 	.fits = corrupt_fits,

@@ -29,10 +29,10 @@ enum {
 
 enum engine_change { ENGINE_STOPPED, ENGINE_KILLED, ENGINE_STARTED };
 
-#define ENGINE_NODE                                                                      \
-	{                                                                                \
-		"node", FIELD_SELECTOR, FIELD_REQUIRED, NULL, NULL,                      \
-			"their hosts are affected, as in host a, or hosts of controller" \
+#define ENGINE_NODE                                                         \
+	{                                                                   \
+		"node", FIELD_SELECTOR, FIELD_REQUIRED, NULL, NULL,         \
+			"their hosts, as in host a, or hosts of controller" \
 	}
 #define ENGINE_TIMEOUT                                                                          \
 	{                                                                                       \

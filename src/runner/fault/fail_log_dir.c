@@ -293,8 +293,7 @@ static const struct action_row fail_log_dir_row = {
 	.needs = "log directories on volumes",
 	.proven =
 		"the broker reports the directory as offline, or exits and names the failed write in its log",
-	.undone =
-		"the broker is stopped, the directory is repaired, and the broker is started",
+	.undone = "the directory is repaired during a restart of the broker",
 	.one_of = "dir|holding",
 	.may_end_process = true,
 	.fits = fail_log_dir_fits,

@@ -184,8 +184,7 @@ static const struct action_row fill_disk_row = {
 	.needs =
 		"a log directory on a volume of limited size, see compose/small-disks-3.yaml",
 	.proven = "df reports the free space of the node's log directory",
-	.undone =
-		"the file that fills the disk is removed; a node that stopped because the disk was full is restarted",
+	.undone = "the filler is removed; a node that the full disk stopped is restarted",
 	.shorthand = "node",
 	.possible = fill_disk_possible,
 	.lock = LOCK_NODE,

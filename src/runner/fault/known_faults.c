@@ -1,5 +1,8 @@
 #include "runner/fault/known_faults.h"
 
+#include "base/mem.h"
+#include "base/secret.h"
+#include "model/kafka/log_cause.h"
 #include "model/run/view_answers.h"
 #include "runner/fault/job.h"
 #include "runner/selector/condition.h"
@@ -37,6 +40,50 @@ void action_view(const struct action_ctx *ctx, struct view *out)
 {
 	ctx->copy_view(ctx->arg, out);
 	view_add_known_faults(out, ctx->journal);
+}
+
+/* Whoever has stopped a node by a signal may start it again, and so may Docker after its first few crashes. */
+static bool node_has_failed_for_good(const struct node_state *s)
+{
+	constexpr int by_signal = 128;
+	constexpr int crash_loop = 5;
+
+	if (s->state != PROCESS_EXITED ||
+	    (s->restart_count > 0 && s->restart_count < crash_loop))
+		return false;
+	return s->oom_killed || (s->exit_code > 0 && s->exit_code < by_signal);
+}
+
+bool view_has_ended_node(const struct view *v, struct cluster *c, struct journal *j,
+			 struct strbuf *why)
+{
+	constexpr size_t log_lines = 100;
+
+	for (size_t i = 0; i < v->len; i++) {
+		const struct node *n = topology_by_id(cluster_topology(c),
+						      v->nodes[i].id);
+		SCOPED(strbuf_release) struct strbuf log = STRBUF_INIT;
+		struct err unknown = {};
+		struct node_state s;
+		char cause[250];
+
+		if (!n || v->nodes[i].process != PROCESS_EXITED ||
+		    cluster_is_absent(c, n) ||
+		    (j && journal_has(j, UNDO_NONE, n->id, 0)) ||
+		    cluster_inspect(c, n, &s, &unknown) < 0 ||
+		    !node_has_failed_for_good(&s))
+			continue;
+		(void)cluster_log_tail(c, n, log_lines, &log,
+				       &unknown); /* then the cause is empty */
+
+		SCOPED(text_free) char *masked = secret_mask_output(strbuf_text(&log));
+
+		log_cause(masked, cause, sizeof(cause));
+		strbuf_addf(why, "%s has exited with code %d: %s", n->name, s.exit_code,
+			    s.oom_killed ? "out of memory" : cause);
+		return true;
+	}
+	return false;
 }
 
 bool event_outdates_answers(const struct event *ev, bool *out_may_cut)

@@ -14,6 +14,11 @@ void view_add_known_faults(struct view *v, struct journal *j /* or NULL */);
 /* The current view, with them. The caller releases it. */
 void action_view(const struct action_ctx *ctx, struct view *out);
 
+/* Has a node failed by itself, and nothing will start it again? Then `why` gets its name and the cause in its log. */
+[[nodiscard]] bool view_has_ended_node(const struct view *v, struct cluster *c,
+				       struct journal *j /* or NULL */,
+				       struct strbuf *why);
+
 /* Does this event make the earlier answers of the nodes too old? */
 bool event_outdates_answers(const struct event *ev, bool *out_may_cut);
 

@@ -485,7 +485,7 @@ static const struct action_row move_row = {
 	.proven =
 		"the brokers report the new replicas, and no reassignment is in progress; without `wait`, also: the active controller lists the reassignment",
 	.undone =
-		"a reassignment in progress is cancelled, and the partition is reassigned to its previous replicas",
+		"a reassignment in progress is cancelled, and the partition gets its previous replicas",
 	.fits = move_fits,
 	.on_cluster = move_action,
 };

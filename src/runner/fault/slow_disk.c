@@ -323,8 +323,7 @@ static const struct action_row slow_disk_row = {
 	.example = "slow-disk: {node: kafka2, per_second: 256KiB}",
 	.needs =
 		"a Docker daemon that runs as root, I/O throttling in the kernel, and log directories on volumes of a block device",
-	.proven =
-		"a write in the node's container, with fsync, takes as long as the limit demands",
+	.proven = "a flushed write in the container takes as long as the limit demands",
 	.undone = "the limit is removed",
 	.bounds = slow_disk_bounds,
 	.possible = slow_disk_possible,

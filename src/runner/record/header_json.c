@@ -383,6 +383,7 @@ static const struct json_member topology_rows[] = {
 	MEMBER(TEXT, struct topology, image),
 	MEMBER(TEXT, struct topology, image_id),
 	MEMBER(TEXT, struct topology, servers),
+	MEMBER_OPTIONAL(TEXT, struct topology, client_listener),
 	LIST_OF("nodes", struct topology, nodes, len, &node_layout),
 	LIST_OPTIONAL("companions", struct topology, aux_services, n_aux_services,
 		      &aux_service_layout),
@@ -390,6 +391,42 @@ static const struct json_member topology_rows[] = {
 	MEMBER_END};
 static const struct json_layout topology_layout = {sizeof(struct topology),
 						   topology_rows};
+
+static const struct json_member file_line_rows[] = {MEMBER(TEXT, struct file_line, file),
+						    MEMBER(INT32, struct file_line, line),
+						    MEMBER_END};
+static const struct json_layout file_line_layout = {sizeof(struct file_line),
+						    file_line_rows};
+
+static const struct json_member review_finding_rows[] = {
+	MEMBER(TEXT, struct review_finding, rule),
+	MEMBER_OF("level", ENUM, struct review_finding, level, review_level_names),
+	MEMBER(BOOL, struct review_finding, is_accepted),
+	PART_OF("at", struct review_finding, at, &file_line_layout),
+	PART_OF("other", struct review_finding, other, &file_line_layout),
+	MEMBER(TEXT, struct review_finding, text),
+	MEMBER(TEXT, struct review_finding, fix),
+	MEMBER_END,
+};
+static const struct json_layout review_finding_layout = {sizeof(struct review_finding),
+							 review_finding_rows};
+
+static const struct json_member setting_line_rows[] = {
+	MEMBER(TEXT, struct setting_line, node),
+	MEMBER(TEXT, struct setting_line, key),
+	PART_OF("at", struct setting_line, at, &file_line_layout),
+	MEMBER_END,
+};
+static const struct json_layout setting_line_layout = {sizeof(struct setting_line),
+						       setting_line_rows};
+
+static const struct json_member review_rows[] = {
+	MEMBER(BOOL, struct review, is_done),
+	LIST_OF("findings", struct review, findings, n_findings, &review_finding_layout),
+	LIST_OF("lines", struct review, lines, n_lines, &setting_line_layout),
+	MEMBER_END,
+};
+static const struct json_layout review_layout = {sizeof(struct review), review_rows};
 
 /* Ledger rows have 16 bits for the partition. */
 enum { MOST_PARTITIONS = 1 << 16 };
@@ -406,6 +443,7 @@ static const struct json_member header_rows[] = {
 	MEMBER(PARAMS, struct run_header, client_defaults),
 	PART_OF("topology", struct run_header, topology, &topology_layout),
 	PART_OPTIONAL("replacement", struct run_header, replacement, &replacement_layout),
+	PART_OPTIONAL("review", struct run_header, review, &review_layout),
 	PART_OF("plan", struct run_header, plan, &plan_layout),
 	MEMBER_END,
 };
@@ -545,6 +583,10 @@ static int header_check_texts(const struct run_header *h, struct err *e)
 	for (size_t i = 0; (n = topology_each(&h->topology, i)); i++)
 		if (!n->name)
 			gone = "a node's name";
+	for (size_t i = 0; i < h->review.n_findings; i++)
+		if (!h->review.findings[i].rule || !h->review.findings[i].text ||
+		    !h->review.findings[i].fix)
+			gone = "a text of the review";
 	return gone ? err_set(e, CODE_RUN_DAMAGED, "%s is missing", gone) : 0;
 }
 

@@ -18,6 +18,8 @@
 #include "model/run/view.h"
 
 struct cluster;
+struct compose;
+struct review;
 struct watchdog;
 
 /* A workload as the live display shows it. */
@@ -74,9 +76,13 @@ struct run_opts {
 	bool verifies_if_interrupted;
 	struct watchdog *watchdog; /* cleans up if kchaos is killed; NULL: no watchdog */
 	struct run_watch watch;
+	/* The Compose file of the cluster, and its review; both NULL: it has none. */
+	const struct compose *compose;
+	const struct review *review;
+	/* Another port of the host stands in for one that was taken. */
+	bool has_moved_ports;
 	/* With --step: the line that asks the user to go on, and whether they have; `is_new` at the first call of a wait. Else NULL. */
-	char *(*prompt)(const void *arg);
-	const void *prompt_arg;
+	char *(*prompt)(const void *compose);
 	bool (*may_go_on)(bool is_new);
 	/* of an external cluster, for the watchdog */
 	struct credentials_place credentials;

@@ -199,6 +199,8 @@ int running_await_user(struct running_scenario *r, int phase, struct err *e);
 
 /* Before the first phase: fails if a value of `--set` is not in effect. */
 int running_prove_overrides(struct running_scenario *r, struct err *e);
+/* Adds the advertised addresses that do not lead to their brokers to the review. */
+int running_check_listeners(struct running_scenario *r, struct err *e);
 
 /* Before the load: waits for the project's set-up, and raises the replicas of its topics. */
 int running_raise_topics(struct running_scenario *r, struct err *e);

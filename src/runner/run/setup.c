@@ -302,7 +302,9 @@ static int setup_cluster_and_load(struct running_scenario *r, struct err *e)
 		return -1;
 	if (r->is_too_small)
 		return 0;
-	return setup_check_actions(r, e) < 0 ? -1 : setup_load(r, e);
+	if (running_check_listeners(r, e) < 0 || setup_check_actions(r, e) < 0)
+		return -1;
+	return setup_load(r, e);
 }
 
 struct fact group_remark(const struct topology *t, const struct view *view,
@@ -361,6 +363,8 @@ static int setup_all(struct running_scenario *r, struct err *e)
 	r->header.repeats = r->opts->repeats;
 	r->header.wall_start_ns = r->clock.wall_start_ns;
 	replacement_copy(&r->header.replacement, &r->topology->replacement);
+	if (r->opts->review)
+		r->header.review = review_copy(r->opts->review);
 	r->header.language = xstrdup_or_null(r->opts->language);
 	running_describe_machine(r);
 	cluster_describe(r->cluster, &r->header.environment);

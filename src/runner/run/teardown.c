@@ -396,7 +396,8 @@ static int teardown_cluster(struct running_scenario *r, bool has_failed, struct 
 
 static void teardown_note_failure(struct running_scenario *r, const struct err *e)
 {
-	if (r->events && (e->code == CODE_CLUSTER_REMOVED || e->code == CODE_NOT_WARM))
+	if (r->events && (e->code == CODE_CLUSTER_REMOVED || e->code == CODE_NOT_WARM ||
+			  e->code == CODE_NODE_ENDED))
 		running_note(r, FACT(RUN_FAILED, e->msg));
 	if (r->events && e->code == CODE_OUTSIDE_BLOCKED)
 		running_note(r, FACT(OUTSIDE_BLOCKED, e->msg));

@@ -26,7 +26,7 @@ int running_await_user(struct running_scenario *r, int phase, struct err *e)
 		return 0;
 	r->phase_end_ns = NEVER;
 	running_milestone(r, MARK_USER_WAIT);
-	prompt = r->opts->prompt(r->opts->prompt_arg);
+	prompt = r->opts->prompt(r->opts->compose);
 	running_stage(r, "%s", prompt);
 	free(prompt);
 	while (rc == 0 && !r->opts->may_go_on(false))

@@ -82,6 +82,20 @@ static void wait_expire(struct running_scenario *r, struct run_wait *w)
 	}
 }
 
+static bool wait_lacks_node(struct running_scenario *r, struct run_wait *w)
+{
+	SCOPED(view_release) struct view view = {};
+	SCOPED(strbuf_release) struct strbuf why = STRBUF_INIT;
+
+	if (!condition_needs_all_nodes(w->until->kind, w->until->want))
+		return false;
+	observer_view(r->observer, &view);
+	if (!view_has_ended_node(&view, r->cluster, r->journal, &why))
+		return false;
+	strbuf_addf(&w->seen, "; %s", strbuf_text(&why));
+	return true;
+}
+
 /* FACT_NONE: it goes on. */
 static enum fact_id wait_find_end(struct running_scenario *r, struct run_wait *w,
 				  int64_t deadline_ns)
@@ -92,7 +106,7 @@ static enum fact_id wait_find_end(struct running_scenario *r, struct run_wait *w
 	w->is_first_look = false;
 	if (state == WAIT_IS_OVER)
 		return FACT_UNTIL;
-	if (now_ns >= deadline_ns) {
+	if (now_ns >= deadline_ns || wait_lacks_node(r, w)) {
 		wait_expire(r, w);
 		return FACT_TIMEOUT;
 	}

@@ -192,7 +192,12 @@ void report_unknown_kind(struct build *b, enum code code, const struct ynode *ke
 
 	if (meant)
 		strbuf_addf(&hint, "did you mean '%s'?", meant);
-	for (size_t i = 0; !meant && i < known->len; i++)
+	else if (code == CODE_EXPECTATION_UNKNOWN)
+		strbuf_addstr(
+			&hint,
+			"the usual ones: available, outage, resumes, latency, lost, duplicated; 'kchaos explain' lists all");
+	for (size_t i = 0; !meant && code != CODE_EXPECTATION_UNKNOWN && i < known->len;
+	     i++)
 		strbuf_addf(&hint, "%s%s", i ? ", " : "known: ", known->items[i]);
 	diags_report(b->diags, code, key, "unknown %s '%.60s' (%s)", what, key->text,
 		     strbuf_text(&hint));

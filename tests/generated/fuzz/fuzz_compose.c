@@ -9,6 +9,7 @@
 #include "compose/nodes/store_addresses.h"
 #include "compose/redact.h"
 #include "compose/write.h"
+#include "runner/review/review.h"
 
 /* What was accepted has a name and nodes that can be told apart. */
 static void look_at(const struct compose *c)
@@ -90,6 +91,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 					  &d);
 
 	if (c) {
+		struct review review = review_cluster(c, &(struct plan){}, &d);
+
+		MUST(review.is_done);
+		review_release(&review);
 		look_at(c);
 		copy_without_secrets(text, size);
 	} else {

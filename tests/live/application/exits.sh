@@ -50,7 +50,7 @@ check "results.json has the three exits" test \
 	"[('kafka1', 1, False), ('phoenix', 3, True), ('worker', 7, False)]"
 check "the screen has the service" names "$work/exits.out" 'worker exited by itself (exit code 7); it stayed down'
 check "and its last message" names "$work/exits.out" 'its log says: no login with *** <b>'
-check "the broker has its error" test "$(field exits '["ERROR" in x["cause"] for x in r["exits"] if x["node"]]')" = "[True]"
+check "the broker has its error" test "$(field exits '["Exception: " in x["cause"] for x in r["exits"] if x["node"]]')" = "[True]"
 for format in text html md junit; do
 	"$KCHAOS" report --format "$format" -o "$work/report.$format" "$work/exits" >/dev/null 2>&1
 	check "$format has the exit" names "$work/report.$format" 'phoenix exited by itself (exit code 3)'

@@ -37,14 +37,14 @@ check "a start that cannot work is refused" says "write 'start: stopped'" valida
 
 # ---- the cluster ----
 
-fits() { # CLUSTER PATTERN
+fits() { # CLUSTER PATTERN [RESERVATION]
 	"$KCHAOS" init -q "$1" --template homework --compose "$top/compose/$1.yaml" && grep -q "$2" "$1/homework.yaml" &&
-		says ': ok$' validate "$1/homework.yaml" && says '^homework: ok$' validate homework --compose "$1"
+		says ": ok${3:-}\$" validate "$1/homework.yaml" && says "^homework: ok${3:-}\$" validate homework --compose "$1"
 }
 check "homework fits three nodes" fits combined-3 'one node of three is left'
 check "four" fits combined-4 'two nodes of four are left'
 check "five" fits combined-5 'stop: minority'
-check "one controller with three brokers" fits dedicated-1c3b 'The only controller is stopped'
+check "one controller with three brokers" fits dedicated-1c3b 'The only controller is stopped' ', but the cluster has risks'
 check "three and three" fits dedicated-3c3b 'three controllers and three brokers'
 check "its file for one shape is refused on another" says K250 validate combined-3/homework.yaml --compose combined-4
 check "a scenario that cannot fit names one that does" says "scenario 'homework' fits" validate split-brain --compose combined-3

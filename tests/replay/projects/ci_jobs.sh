@@ -187,12 +187,16 @@ jobs_run() {
 # refused TEXT ARGUMENTS...
 refused() { ends 2 "$1" "$KCHAOS" init chaos --template ci "${@:2}" && [ -z "$(ls -A chaos)" ]; }
 
+only_a_small_kafka='authorizer|one-ensemble|plain-and-scram|registry-both|scripts|setup-services|apache-isolated|bitnami|confluent'
+only_a_small_kafka+='|helpers|host-network|mounted|one-node|own-image|single'
 for file in "$top"/tests/data/{projects,compose-wild}/*.yaml; do
 	name=${file##*/}
 	project "${file%/*}"
 	"$KCHAOS" check "$name" -- true >"$said" 2>&1
 	if [ $? = 2 ]; then
 		check "$name, which check refuses, gets no jobs" refused error --compose "$name"
+	elif [[ $name == @($only_a_small_kafka).yaml ]]; then
+		check "$name, with neither a cluster nor an application, gets no jobs" refused 'would test only' --compose "$name"
 	elif [ "$name" = replicas-101.yaml ]; then
 		check "$name, whose application cannot start, gets no jobs" refused 'would run without' --compose "$name"
 	else
@@ -204,7 +208,7 @@ project "$top/tests/data/projects"
 check "of two clusters, --kafka chooses one" jobs_run --compose two-clusters.yaml --kafka west2
 
 project "$top/tests/data/projects/named"
-check "the folder's own file needs no option" jobs_run
+check "the folder's own file needs no option" refused 'give ./compose.yaml three KRaft nodes'
 
 shop=$work/shop
 cp -R "$top/tests/data/applications/zookeeper-shop" "$shop"
@@ -218,7 +222,13 @@ check "the jobs for an application with ZooKeeper run" jobs_run --nodes 3 "${url
 check "they check it" test "$(head -qn 1 "$work/github-arguments" "$work/arguments" | xargs)" = "check check"
 check "GitHub's has the body as it was typed" grep -qxF -- "--body=$body" "$work/github-arguments"
 check "so has GitLab's" grep -qxF -- "$body" "$work/arguments"
-check "the scenario beside them is valid" "$KCHAOS" validate -q chaos/minority-outage.yaml
+check "the scenario beside them is valid" "$KCHAOS" validate -q chaos/node-failures.yaml
+
+project "$shop"
+sed "s|^services:|&\n  api: {build: api, environment: {KAFKA_BOOTSTRAP_SERVERS: 'kafka1:19092'}}|" "$top/compose/combined-3.yaml" >compose.yaml
+check "the jobs for an application with a cluster of its own run" jobs_run "${url[@]}"
+check "they test the cluster, and then the application" \
+	test "$(grep -ohE 'scenario:|check:|kchaos (run|check) ' chaos/git*.yml | xargs)" = "scenario: check: kchaos run kchaos check"
 
 project "$shop"
 echo '{id}' >order.txt

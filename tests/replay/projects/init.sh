@@ -114,16 +114,16 @@ assert github == gitlab == path, (github, gitlab)
 PY
 }
 
-check "without a repository, the jobs run the scenario beside them" jobs_run "$work/ci-" ./minority-outage.yaml
+check "without a repository, the jobs run the scenario beside them" jobs_run "$work/ci-" ./node-failures.yaml
 for folder in chaos "tests/it's [odd], #1"; do
 	"$KCHAOS" init -q "$work/shop/$folder" --template ci
 	check "the jobs in $folder name the scenario from the repository's root" \
-		jobs_run "$work/shop/$folder" "./$folder/minority-outage.yaml"
+		jobs_run "$work/shop/$folder" "./$folder/node-failures.yaml"
 	check "and it tests the repository's cluster" \
-		tests_it "$work/shop/$folder/minority-outage.yaml" "$work/shop/docker-compose.yml"
+		tests_it "$work/shop/$folder/node-failures.yaml" "$work/shop/docker-compose.yml"
 done
 mkdir "$work/plain"
 (cd "$work/plain" && "$KCHAOS" init -q chaos --template ci)
-check "before there is a repository, the current folder is its root" jobs_run "$work/plain/chaos" ./chaos/minority-outage.yaml
+check "before there is a repository, the current folder is its root" jobs_run "$work/plain/chaos" ./chaos/node-failures.yaml
 "$KCHAOS" init "$work/shop/\$HOME" --template ci >/dev/null 2>&1
 check "a path that the CI system would expand is refused" test "$?:$(ls "$work/shop/\$HOME")" = 2:

@@ -20,6 +20,8 @@ CASES: list[tuple[str, str | None, str, str | None, str]] = [
     ("outage", "at_most=5s", "minority-kill", "one node killed", "checkout"),
     # The fault aborts a transaction that began in the steady phase.
     ("outage", None, "aborted-by-fault", "pause", "6.63 s"),
+    ("resumes", "within=5s", "node-failures", "the controller crashes", "checkout was available again after 10.88 s"),
+    ("risks", None, "planted-risks", None, "6 risks"),
     ("latency", "p99=1s", "minority-kill", "one node killed", "p99"),
     # All records that were due in this phase are acknowledged after it.
     ("throughput", "workload=checkout at_least=180/s", "majority-outage", "without a majority",

@@ -53,7 +53,7 @@ check "look-ups that fail at once do not hang" lacks homework-no-exec json slow-
 validates() {
 	local out
 	out=$("$KCHAOS" validate "${@:2}" 2>&1) || return
-	if [ "$1" ]; then grep -q -- "$1" <<<"$out"; else ! grep K004 <<<"$out"; fi
+	if [ "$1" ]; then grep -q -- "$1" <<<"$out"; else ! grep K32 <<<"$out"; fi
 }
 with_keys() { # PATTERN KEYS
 	echo "services: {kafka1: {$2}}" >"$work/more.yaml"
@@ -61,16 +61,13 @@ with_keys() { # PATTERN KEYS
 }
 
 check "shipped scenarios get no warning" validates "" homework rolling-upgrade controller-only controller-replaced
-check "validate finds the wrong role" validates 'has no effect on b1' "$work/wrong-role/scenario.yaml" --compose "$work/wrong-role/compose.yaml"
+check "validate finds the wrong role" validates 'only controllers use unclean' "$work/wrong-role/scenario.yaml" --compose "$work/wrong-role/compose.yaml"
 check "and the missing volume, also in JSON" validates 'on no volume' --json "$work/added-volume/scenario.yaml" --compose "$work/added-volume/compose.yaml"
-check "and dns" with_keys '`dns:` is set on kafka1' 'dns: 127.0.0.9'
-check "and an address that was copied from another broker" with_keys "both advertise 'kafka3:19092'.*advertise 'kafka1:19092'" \
-	'environment: {KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka3:19092,PLAINTEXT_HOST://127.0.0.1:29091"}'
 mounted="command: /start.sh, volumes: ['$work/start.sh:/start.sh']"
 printf 'FROM apache/kafka:4.3.1\nCOPY start.sh /opt/run.sh\nCMD ["bash", "/opt/run.sh"]\n' >"$work/Dockerfile"
 echo '"$KAFKA_HOME"/bin/kafka-server-start.sh server.properties' >"$work/start.sh"
-check "a mounted script without exec" with_keys 'without `exec`' "$mounted"
-check "a copied one" with_keys 'without `exec`' "build: '$work'"
+check "a mounted script without exec" with_keys "with 'exec'" "$mounted"
+check "a copied one" with_keys "with 'exec'" "build: '$work'"
 echo 'exec kafka-server-start.sh server.properties' >"$work/start.sh"
 check "but not one with exec" with_keys "" "build: '$work'"
 echo '/start.sh; /start.sh' >"$work/start.sh"

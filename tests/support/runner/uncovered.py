@@ -13,7 +13,7 @@ WITHOUT_CLUSTER = (
     *(f"src/predict/{part}" for part in ("check/", "cli/cmd_plan.c", "cli/schemas.c", "input/", "report/", "simulation/", "what_if/")),
     *(f"src/cli/commands/cmd_{name}.c" for name in ("analyse", "compare", "completion", "explain", "init", "manual", "report",
                                                     "schema", "validate")),
-    "src/cli/commands/help.c", "src/cli/commands/init_fit.c", "src/cli/open/latest_runs.c", "src/cli/open/peculiar_files.c",
+    "src/cli/commands/help.c", "src/cli/commands/init_fit.c", "src/cli/open/latest_runs.c",
 )
 
 

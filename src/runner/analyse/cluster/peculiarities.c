@@ -98,13 +98,12 @@ static struct peculiarity peculiar_stops(const struct findings *f)
 
 /* ---- a setting on a role that ignores it ---- */
 
-static struct peculiarity peculiarity_of_role(const struct effective_settings *s,
-					      const struct topology *t,
-					      enum setting_id id,
-					      enum setting_source source, bool offers_set)
+struct peculiarity peculiarity_of_setting(const struct run *run, enum setting_id id)
 {
+	const struct topology *t = &run->header.topology;
 	struct peculiarity p = {.kind = PECULIAR_ROLE, .at_ns = NEVER};
-	char *setting = setting_on_wrong_role(s, t, id, source, &p.nodes);
+	char *setting = setting_on_wrong_role(&run->settings, t, id, SOURCE_CLUSTER,
+					      &p.nodes);
 	enum msg_id role = kafka_setting_rows[id].role == ROLE_BROKER
 				   ? MSG_PECULIAR_BROKERS
 				   : MSG_PECULIAR_CONTROLLERS;
@@ -117,7 +116,7 @@ static struct peculiarity peculiarity_of_role(const struct effective_settings *s
 	p.fix = MESSAGE(PECULIAR_ROLE_FIX, setting, message_make(role, NULL));
 	if (id == SETTING_UNCLEAN_ELECTION)
 		p.fix = MESSAGE(PECULIAR_UNCLEAN_FIX, p.fix);
-	if (offers_set) {
+	if (run_has_started_nodes(&run->header)) {
 		p.set = xasprintf(
 			"%s:%s", role == MSG_PECULIAR_BROKERS ? "brokers" : "controllers",
 			setting);
@@ -127,19 +126,6 @@ static struct peculiarity peculiarity_of_role(const struct effective_settings *s
 	}
 	free(setting);
 	return p;
-}
-
-struct peculiarity peculiarity_of_setting(const struct run *run, enum setting_id id)
-{
-	return peculiarity_of_role(&run->settings, &run->header.topology, id,
-				   SOURCE_CLUSTER, run_has_started_nodes(&run->header));
-}
-
-struct peculiarity peculiarity_of_written_setting(const struct effective_settings *s,
-						  const struct topology *t,
-						  enum setting_id id)
-{
-	return peculiarity_of_role(s, t, id, SOURCE_DEFAULT, false);
 }
 
 /* Did the outage wait for something that the setting governs? */

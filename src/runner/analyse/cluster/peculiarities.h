@@ -34,10 +34,6 @@ struct message peculiarity_told(const struct peculiarity *p);
 
 /* By setting_on_wrong_role(). Without nodes and messages: the setting is in its place. */
 struct peculiarity peculiarity_of_setting(const struct run *run, enum setting_id id);
-/* The same by the files, before a run. */
-struct peculiarity peculiarity_of_written_setting(const struct effective_settings *s,
-						  const struct topology *t,
-						  enum setting_id id);
 
 struct peculiarities {
 	struct peculiarity *at;

@@ -11,6 +11,7 @@
 #define ANALYSE_DESIGN_DESIGN_H
 
 #include "base/lists.h"
+#include "model/cluster/review.h"
 #include "model/messages/message.h"
 #include "runner/record/reader.h"
 
@@ -69,6 +70,9 @@ void cluster_design_release(struct cluster_design *d);
 bool run_has_topic_settings(const struct run *run, const char *topic);
 
 /* ---- design_text.c ---- */
+
+/* The rule under which the review of the Compose file reports it. */
+[[nodiscard]] enum review_rule weakness_rule(const struct weakness *w);
 
 /* Sets mistake, effect and remedy. */
 void weakness_write_texts(struct weakness *w);

@@ -114,6 +114,20 @@ static struct message weakness_remedy(const struct weakness *w)
 	return min_isr_command(w, w->topics.len == 1 ? w->topics.items[0] : "TOPIC");
 }
 
+enum review_rule weakness_rule(const struct weakness *w)
+{
+	static const enum review_rule rules[] = {
+		[WEAKNESS_VOTERS] = REVIEW_FEW_VOTERS,
+		[WEAKNESS_LOST_VOTER] = REVIEW_FEW_VOTERS,
+		[WEAKNESS_BROKERS] = REVIEW_FEW_BROKERS,
+		[WEAKNESS_REPLICAS] = REVIEW_REPLICATION_FACTOR,
+		[WEAKNESS_MIN_ISR] = REVIEW_MIN_ISR_HIGH,
+		[WEAKNESS_NOT_CREATABLE] = REVIEW_REPLICATION_FACTOR,
+	};
+
+	return rules[w->kind];
+}
+
 void weakness_write_texts(struct weakness *w)
 {
 	w->mistake = weakness_mistake(w);

@@ -1,5 +1,8 @@
 #include "runner/report/ci/summary.h"
 
+#include "base/file.h"
+#include "base/mem.h"
+#include "runner/analyse/cluster/review_text.h"
 #include "runner/report/render/phase_title.h"
 #include "runner/report/sections/cluster_story.h"
 #include "runner/report/sections/cluster_tables.h"
@@ -116,27 +119,139 @@ static void summary_add_details(const struct report *r)
 				  "at the end");
 }
 
+/* What can be read in the time that a red job gets. */
+constexpr size_t SUMMARY_TOP_WORDS = 200;
+
+static size_t summary_count_words(const struct tree *tree)
+{
+	SCOPED(strbuf_release) struct strbuf text = STRBUF_INIT;
+	size_t words = 0;
+
+	tree_to_markdown(tree, &text);
+	for (const char *at = strbuf_text(&text); *(at += strspn(at, " \n"));
+	     at += strcspn(at, " \n"))
+		words++;
+	return words;
+}
+
+/* Removes the last blocks, each with its children, until the rest is short enough; never those before `from`. True: it was. */
+static bool summary_shorten(struct tree *tree, size_t from)
+{
+	/* No block has less than a word. */
+	size_t whole = tree->len, end = from;
+
+	while (end < whole && end < SUMMARY_TOP_WORDS)
+		end = tree_next(tree, end);
+	tree_cut(tree, end);
+	while (tree->len > from && summary_count_words(tree) > SUMMARY_TOP_WORDS) {
+		size_t last = from;
+
+		while (tree_next(tree, last) < tree->len)
+			last = tree_next(tree, last);
+		tree_cut(tree, last);
+	}
+	return tree->len == whole;
+}
+
+static void summary_add_findings(const struct report *r)
+{
+	section_findings(r);
+	section_gaps(r);
+	/* The details are folded, and a pass must not hide these. */
+	if (r->v->overall == VERDICT_PASS)
+		section_caveats(r);
+}
+
+static void summary_add_key_figures(const struct report *r)
+{
+	report_add_paragraph(r, sentences_join(story_figures(r->v)), STYLE_NONE);
+}
+
+/* In this order, they stand above the fold as far as there is room. */
+static section_fn *const summary_top[] = {summary_add_findings, summary_add_key_figures,
+					  summary_add_timeline};
+
 void report_markdown(const struct findings *f, const struct verdicts *v,
 		     struct strbuf *out)
 {
-	struct message verdict = sentence_verdict(v->overall);
 	SCOPED(tree_release) struct tree tree = {.styles_messages = true};
 	const struct report r = {f, v, LANG_EN, DETAIL_SUMMARY, &tree, false};
+	size_t shown = 0;
 
 	tree_add_heading(&tree, 2, f->run->header.plan.name, NULL);
 	(void)tree_add(&tree, BLOCK_PARAGRAPH, BOLD_TEXT("Verdict: %s.") " %s",
-		       verdict.en, message_styled(&v->sentence, LANG_EN));
-	section_findings(&r);
-	section_gaps(&r);
-	/* The details are folded, and a pass must not hide these. */
-	if (v->overall == VERDICT_PASS)
-		section_caveats(&r);
-	report_add_paragraph(&r, sentences_join(story_figures(v)), STYLE_NONE);
-	summary_add_timeline(&r);
-	section_add(&r, SECTION_EXPECTATIONS);
-	(void)tree_add(&tree, BLOCK_FOLD, "Details");
+		       sentence_verdict(v->overall).en,
+		       message_styled(&v->sentence, LANG_EN));
+	for (; shown < ARRAY_LEN(summary_top); shown++) {
+		size_t from = tree.len;
+
+		summary_top[shown](&r);
+		if (!summary_shorten(&tree, from))
+			break;
+	}
+	(void)tree_add(&tree, BLOCK_FOLD,
+		       shown ? "Details" : "All findings, and details");
 	tree_open(&tree);
+	for (; shown < ARRAY_LEN(summary_top); shown++)
+		summary_top[shown](&r);
+	section_add(&r, SECTION_EXPECTATIONS);
 	summary_add_details(&r);
 	tree_close(&tree);
+	tree_to_markdown(&tree, out);
+}
+
+/* ---- without a run ---- */
+
+static void summary_add_item(struct tree *tree, struct message m)
+{
+	(void)tree_add(tree, BLOCK_ITEM, "%s", message_styled(&m, LANG_EN));
+}
+
+void summary_of_diags(const struct diags *d, struct strbuf *out)
+{
+	SCOPED(tree_release) struct tree tree = {.styles_messages = true};
+
+	if (!diags_count_errors(d))
+		return;
+	tree_add_heading(&tree, 2, "kchaos", NULL);
+	(void)tree_add(&tree, BLOCK_PARAGRAPH, BOLD_TEXT("Errors in the files: %zu."),
+		       diags_count_errors(d));
+
+	size_t first = tree.len + 1;
+
+	for (const struct diag *g = d->list; g < d->list + d->len; g++) {
+		SCOPED(text_free)
+		char *file = g->path ? path_from_folder(".", g->path) : nullptr;
+
+		if (g->kind == DIAG_ERROR && file)
+			summary_add_item(&tree, message_textf("%s:%zu: %s", file, g->line,
+							      g->message));
+		else if (g->kind == DIAG_ERROR)
+			summary_add_item(&tree, message_text(g->message));
+	}
+	(void)summary_shorten(&tree, first); /* the job's log has all */
+	tree_to_markdown(&tree, out);
+}
+
+void summary_of_failure(const char *scenario, const struct review *review,
+			const char *error, struct strbuf *out)
+{
+	SCOPED(tree_release) struct tree tree = {.styles_messages = true};
+	const struct message cause = message_text(error);
+
+	tree_add_heading(&tree, 2, scenario, NULL);
+	(void)tree_add(&tree, BLOCK_PARAGRAPH, BOLD_TEXT("No verdict.") " %s",
+		       message_styled(&cause, LANG_EN));
+
+	size_t first = tree.len;
+
+	for (size_t i = 0; i < review->n_findings; i++)
+		if (!review->findings[i].is_accepted)
+			summary_add_item(
+				&tree,
+				MESSAGE_FILL("{0}: {1}",
+					     review_finding_text(&review->findings[i]),
+					     review_fix_text(&review->findings[i])));
+	(void)summary_shorten(&tree, first); /* each has an annotation */
 	tree_to_markdown(&tree, out);
 }

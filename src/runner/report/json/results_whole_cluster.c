@@ -79,11 +79,14 @@ static const struct json_row weakness_rows[] = {
 };
 const struct json_table weakness_table = {.name = "weakness", .rows = weakness_rows};
 
-static json_t *survives_json(UNUSED const void *context, const void *design)
+static json_t *survives_json(UNUSED const void *context, const void *findings)
 {
-	const struct cluster_design *d = design;
+	const struct findings *f = findings;
 
-	return d->n_weaknesses ? json_false() : d->n_unknown ? json_null() : json_true();
+	if (f->design.n_weaknesses)
+		return json_false();
+	return f->design.n_unknown || f->run->header.replacement.nodes > 0 ? json_null()
+									   : json_true();
 }
 
 static json_t *failover_json(UNUSED const void *context, const void *findings)
@@ -114,7 +117,7 @@ static const struct json_row whole_cluster_rows[] = {
 		  partition_outages_json),
 	 "partitions that stayed out, by topic and partition; without failovers"},
 	{"longest_failover_ns", VALUE_MADE("i", failover_json), "0: there was none"},
-	{"survives", VALUE_BY(struct findings, design, "b?", survives_json),
+	{"survives", VALUE_MADE("b?", survives_json),
 	 "by design, the loss of any one node is no outage; null: unknown"},
 	{"weaknesses",
 	 VALUE_LIST(struct findings, design.weaknesses, design.n_weaknesses,

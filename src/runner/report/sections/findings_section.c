@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "runner/advice/advice.h"
 #include "runner/analyse/cluster/peculiarities.h"
+#include "runner/analyse/cluster/review_text.h"
 #include "runner/analyse/history/examples.h"
 #include "runner/analyse/subjects/acceptance.h"
 #include "runner/expect/headline.h"
@@ -284,6 +285,30 @@ static void story_add_failure(struct sentences *all, const struct findings *f,
 		story_add_example(all, f, example, expect->kind);
 }
 
+/* Each line gets its annotation in CI, but the same mistake in several nodes is said once. */
+static void story_add_risks(struct sentences *all, const struct review *review,
+			    bool is_worst_said)
+{
+	const struct review_finding *worst = review_worst(review);
+	SCOPED(text_list_release) struct text_list said = {};
+
+	if (!worst)
+		return;
+	if (!is_worst_said)
+		sentences_add(all, SENTENCE_BAD, review_finding_text(worst));
+	story_add_fix(all, review_fix_text(worst));
+	text_list_add(&said, worst->text);
+	for (size_t i = 0; i < review->n_findings; i++) {
+		const struct review_finding *x = &review->findings[i];
+
+		if (x->is_accepted || text_list_has(&said, x->text))
+			continue;
+		text_list_add(&said, x->text);
+		sentences_add(all, SENTENCE_BAD, review_finding_text(x));
+		story_add_fix(all, review_fix_text(x));
+	}
+}
+
 static void story_add_cause(struct sentences *all, const struct verdicts *v,
 			    const struct cause *c)
 {
@@ -326,6 +351,8 @@ struct sentences story_findings(const struct findings *f, const struct verdicts 
 
 		if (x->problem)
 			story_add_problem(&all, f, x->client, x->problem);
+		else if (expect_is(x->result->expect, EXPECT_OF_REVIEW))
+			story_add_risks(&all, &f->run->header.review, !x->rank);
 		else
 			story_add_failure(&all, f, &ranked, x, &told);
 	}

@@ -1,6 +1,7 @@
 #include "runner/report/sections/whole_cluster.h"
 
 #include "runner/analyse/cluster/ailments.h"
+#include "runner/analyse/cluster/review_text.h"
 #include "runner/report/sections/time_of_day.h"
 
 /* ---- partitions ---- */
@@ -132,9 +133,31 @@ struct message sentences_join(struct sentences items)
 
 /* ---- the whole ---- */
 
-static bool design_is_sound(const struct cluster_design *d)
+/* Nodes that kchaos has put there say nothing about the user's, and a cluster with risks is not called sound. */
+static bool design_is_sound(const struct findings *f)
 {
-	return !d->n_weaknesses && !d->n_unknown;
+	const struct run_header *h = &f->run->header;
+
+	return !f->design.n_weaknesses && !f->design.n_unknown &&
+	       h->replacement.nodes <= 0 && !h->review.n_findings;
+}
+
+static void story_add_review(struct sentences *all, const struct run_header *h)
+{
+	for (size_t i = 0; i < h->review.n_findings; i++) {
+		const struct review_finding *x = &h->review.findings[i];
+
+		if (x->is_accepted) {
+			sentences_add(all, 0,
+				      MESSAGE(ACCEPTED_BUG, review_finding_text(x)));
+			continue;
+		}
+		sentences_add(all, SENTENCE_BAD, review_finding_text(x));
+		sentences_add(all, SENTENCE_DETAIL, review_fix_text(x));
+	}
+	if (h->topology.client_listener && h->plan.n_workloads)
+		sentences_add(all, 0,
+			      MESSAGE(LOAD_LISTENER, h->topology.client_listener));
 }
 
 struct sentences story_whole_cluster(const struct findings *f)
@@ -148,7 +171,7 @@ struct sentences story_whole_cluster(const struct findings *f)
 			MESSAGE(FAILOVER_TOOK, message_duration(longest_failover_ns(f))));
 	if (f->cluster_too_small)
 		sentences_add(&all, 0, MESSAGE_PLAIN(CLUSTER_TOO_SMALL));
-	if (design_is_sound(d))
+	if (design_is_sound(f))
 		sentences_add(&all, 0, MESSAGE_PLAIN(ANY_NODE_CAN_FAIL));
 	for (size_t i = 0; i < d->n_weaknesses; i++) {
 		const struct weakness *w = &d->weaknesses[i];
@@ -157,6 +180,7 @@ struct sentences story_whole_cluster(const struct findings *f)
 			      MESSAGE(WEAKNESS, w->effect, w->mistake));
 		sentences_add(&all, SENTENCE_DETAIL, w->remedy);
 	}
+	story_add_review(&all, &f->run->header);
 	return all;
 }
 
@@ -173,6 +197,7 @@ struct sentences story_whole_cluster_short(const struct findings *f,
 					   const struct verdicts *v, bool has_partitions)
 {
 	const struct cluster_design *d = &f->design;
+	const struct run_header *h = &f->run->header;
 	struct sentences all = has_partitions ? story_partitions(f, true)
 					      : (struct sentences){0};
 
@@ -190,8 +215,11 @@ struct sentences story_whole_cluster_short(const struct findings *f,
 	else if (d->n_weaknesses > (verdicts_design_failure(v) ? 1 : 0))
 		sentences_add(&all, SENTENCE_BAD,
 			      MESSAGE(ONE_NODE_IS_OUTAGE, cluster_design_mistakes(d)));
-	else if (design_is_sound(d) && has_partitions &&
+	else if (design_is_sound(f) && has_partitions &&
 		 pass_rests_on(v, EXPECT_OF_DESIGN))
 		sentences_add(&all, 0, MESSAGE_PLAIN(ANY_NODE_CAN_FAIL));
+	if (review_worst(&h->review) && !plan_expectation(&h->plan, EXPECT_OF_REVIEW))
+		sentences_add(&all, SENTENCE_BAD,
+			      MESSAGE(RISKS_IN_FILE, review_rules_text(&h->review)));
 	return all;
 }

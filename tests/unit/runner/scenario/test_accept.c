@@ -22,7 +22,10 @@ static const struct {
 	{CAPTURED "[crash]", "'accept'"},
 	{CAPTURED "[{}]", "'finding'"},
 	{CAPTURED "[{finding: ~, service: ~}]", "'finding'"},
-	{CAPTURED "[~]", "'finding'"},
+	{CAPTURED "[~]", "is a mapping"},
+	{CAPTURED "[{finding: unclean-election, reason: metrics}]", NULL},
+	{"accept: [{finding: unclean-elections}]", "did you mean 'unclean-election'?"},
+	{"accept: [{finding: unclean-election, service: a}]", "leave out 'service'"},
 };
 
 LOOP_TEST(each_item_is_checked, ARRAY_LEN(accept_cases))

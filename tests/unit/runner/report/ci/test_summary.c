@@ -36,11 +36,11 @@ static void write_paragraph(const char *title)
 
 SUITE(.setup = begin, .teardown = end);
 
-TEST(verdict_timeline_and_expectations_come_before_the_details)
+TEST(verdict_and_timeline_come_before_the_details)
 {
-	static const char *const parts[] = {"\n\n**Verdict: ", "```\nseconds ",
-					    "^ kafka1 killed", "| verdict | phase",
-					    "<details>",       "**Set-up.**"};
+	static const char *const parts[] = {"\n\n**Verdict: ",   "```\nseconds ",
+					    "^ kafka1 killed",   "<details>",
+					    "| verdict | phase", "**Set-up.**"};
 	const char *at;
 
 	report_markdown(&k.f, &k.v, &text);
@@ -130,7 +130,7 @@ TEST(each_expectation_is_a_row_of_four_cells)
 
 	report_markdown(&k.f, &k.v, &text);
 	for (const char *at = strstr(strbuf_text(&text), "| verdict | phase");
-	     !str_starts(at, "\n<details>") && *at; at++) {
+	     !str_starts(at, "\n**") && *at; at++) {
 		bars += *at == '|' && at[-1] != '\\';
 		if (*at != '\n' || at[-1] == '\n')
 			continue;
