@@ -18,7 +18,8 @@ SH
 cat "$top/tests/live/start/smallest.yaml" - >"$work/compose.yaml" <<YAML
   app: {image: "$tools", command: [sh, /app.sh], volumes: [./app.sh:/app.sh:ro], stop_grace_period: 0s}
 YAML
-sidecars="docker ps -aq --filter name=$project-sidecar-"
+# The fence is a sidecar, too, and stays with a cluster that is kept.
+sidecars="docker ps -aq --filter name=$project-sidecar- --filter label=io.kchaos.role=helper"
 scenario() {
 	cat >"$work/$1.yaml" <<YAML
 name: $1
