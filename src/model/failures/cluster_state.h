@@ -46,7 +46,7 @@ struct evidence {
 	bool is_current;
 	/* The topics of a text may lack the settings that they inherit. */
 	bool may_lack_inherited;
-	/* A text that says nothing about the quorum. The answer holds if it is available. */
+	/* A text that says nothing about the quorum. */
 	bool leaves_out_quorum;
 	/* So stopping brokers cannot end it: by the user's word, or Kafka is older than KRaft. */
 	bool brokers_do_not_vote;

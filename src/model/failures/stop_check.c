@@ -199,23 +199,6 @@ static void model_set_lost(struct cluster_model *m, const struct ids *nodes, boo
 		m->nodes[model_index(m, nodes->id[i])].is_lost = is_lost;
 }
 
-/* For unknown voters. A quorum of three or more can spare one node, and nothing shows a smaller one
- * if there are three brokers. */
-static bool model_may_lose_quorum(const struct cluster_model *m)
-{
-	size_t away = 0;
-
-	if (m->in->evidence.brokers_do_not_vote)
-		return false;
-	for (size_t i = 0; i < m->n_nodes && away < 2; i++) {
-		const struct model_node *n = &m->nodes[i];
-
-		away += n->is_lost || model_node_is_down(n) ||
-			(n->in_isr && !n->is_in_live_isr);
-	}
-	return away > 1 || m->n_nodes < 3;
-}
-
 /* What every answer depends on. */
 static unsigned model_missing(const struct cluster_model *m, const struct node_loss *l)
 {
@@ -226,9 +209,8 @@ static unsigned model_missing(const struct cluster_model *m, const struct node_l
 		missing |= 1U << MISSING_TOPICS;
 	if (!e->is_current)
 		missing |= 1U << MISSING_CURRENT_METADATA;
-	if (!m->n_voters && e->leaves_out_quorum)
-		return model_may_lose_quorum(m) ? missing | 1U << MISSING_QUORUM
-						: missing;
+	if (!m->n_voters && e->leaves_out_quorum && e->brokers_do_not_vote)
+		return missing;
 	if (!m->n_voters || (m->in->now->leader < 0 && !e->voters_are_stated))
 		return missing | 1U << MISSING_QUORUM;
 	return l->quorum_is_certain ? missing : missing | 1U << MISSING_NODE_STATES;

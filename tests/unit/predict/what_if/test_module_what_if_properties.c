@@ -190,9 +190,9 @@ TEST(with_the_status_alone_an_unsafe_stop_is_never_safe)
 	ck_assert_int_gt(unknown, 50);
 }
 
-TEST(with_only_topics_the_answer_is_about_them_and_says_so)
+TEST(with_only_topics_no_stop_is_safe)
 {
-	int safe = 0;
+	int unknown = 0;
 
 	for (seed = 0; seed < 1000; seed++) {
 		struct reply r;
@@ -205,13 +205,11 @@ TEST(with_only_topics_the_answer_is_about_them_and_says_so)
 		     r.text);
 		must(r.together != SAFETY_UNKNOWN || strstr(r.text, "--voters"), "option",
 		     &clean, r.text);
-		safe += r.together == SAFETY_SAFE;
-		must(r.together != SAFETY_SAFE ||
-			     strstr(r.text, "if the controllers are available"),
-		     "condition", &clean, r.text);
+		unknown += r.together == SAFETY_UNKNOWN;
+		must(r.together != SAFETY_SAFE, "safe", &clean, r.text);
 		free(r.text);
 	}
-	ck_assert_int_gt(safe, 100);
+	ck_assert_int_gt(unknown, 100);
 }
 
 /* ---- ways to paste it ---- */

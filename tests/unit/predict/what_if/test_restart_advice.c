@@ -203,7 +203,8 @@ LOOP_TEST(batches_are_racks_and_the_active_controller_is_last, ARRAY_LEN(orders)
 	add_brokers(orders[_i].racks);
 	if (orders[_i].voters)
 		add_voters(orders[_i].voters);
-	state.evidence.leaves_out_quorum = !orders[_i].voters;
+	state.evidence.leaves_out_quorum = state.evidence.brokers_do_not_vote =
+		!orders[_i].voters;
 	add_topic_with(2, orders[_i].partitions);
 	make_order(orders[_i].ignored);
 	assert_order(orders[_i].order);
