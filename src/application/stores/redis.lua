@@ -8,10 +8,10 @@ local info = call('info', 'all')
 local kinds = {
 	string = {read = {'get'}, removes = 'getdel'},
 	hash = {read = {'hgetall'}, size = 'hlen', removes = 'hdel hgetdel', expires = 'hexpire hpexpire hexpireat hpexpireat hsetex hgetex'},
-	list = {read = {'lrange', 0, -1}, size = 'llen', removes = 'ltrim lrem lpop rpop blpop brpop lmpop blmpop lmove blmove rpoplpush brpoplpush'},
-	set = {read = {'smembers'}, size = 'scard', removes = 'srem spop smove'},
+	list = {read = {'lrange', 0, -1}, size = 'llen', removes = 'ltrim lrem lpop rpop blpop brpop lmpop blmpop lmove blmove rpoplpush brpoplpush lmovem blmovem'},
+	set = {read = {'smembers'}, size = 'scard', removes = 'srem spop smove', expires = 'sexpire spexpire sexpireat spexpireat saddex'},
 	zset = {read = {'zrange', 0, -1, what == 'dump' and 'withscores' or nil}, size = 'zcard',
-		removes = 'zrem zremrangebyrank zremrangebyscore zremrangebylex zpopmin zpopmax bzpopmin bzpopmax zmpop bzmpop'},
+		removes = 'zrem zremrangebyrank zremrangebyscore zremrangebylex zpopmin zpopmax bzpopmin bzpopmax zmpop bzmpop zmove'},
 	stream = {read = {'xrange', '-', '+'}, size = 'xlen', removes = 'xtrim xdel xdelex xackdel'},
 	['ReJSON-RL'] = {read = {'json.get'}, removes = 'json.del json.forget json.arrpop json.arrtrim'},
 }
@@ -22,7 +22,7 @@ local function calls(commands)
 	return n
 end
 
-local deleted, evicts = calls('del unlink rename renamenx'), info:find('evicted_keys:[1-9]')
+local deleted, evicts = calls('del delex delifeq unlink rename renamenx'), info:find('evicted_keys:[1-9]')
 local gone = deleted + info:match('expired_keys:(%d+)')
 for _, k in pairs(kinds) do
 	k.why = calls(k.expires) > 0 and 'expires' or calls(k.removes) > 0 and 'removes'

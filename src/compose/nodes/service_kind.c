@@ -101,38 +101,25 @@ static bool service_is_connect(const struct service *s)
 	       words_start_connect(&s->spec.entrypoint);
 }
 
-/* The port that follows the first of these signs, and a host if the sign ends a scheme; 0: there is none. */
-static int text_port_after(const char *text, const char *sign)
-{
-	const char *at = strcasestr(text, sign);
-	long port;
-
-	if (!at)
-		return 0;
-	at += strlen(sign);
-	if (str_ends(sign, "//")) {
-		at += strcspn(at, ":\n");
-		at += *at == ':';
-	}
-	port = strtol(at, NULL, 10);
-	return port > 0 && port <= UINT16_MAX ? (int)port : 0;
-}
-
+/* Connect has ignored rest.port since Kafka 3.0. */
 int service_connect_port(const struct service *s)
 {
 	enum { CONNECT_USUAL_PORT = 8083 };
-	static const char *const signs[] = {"listeners=http://",
-					    "rest_port=", "rest.port="};
-	char *text;
-	int port = 0;
+	SCOPED(text_free) char *text = nullptr;
+	const char *at;
+	long port = 0;
 
 	if (!service_is_connect(s))
 		return 0;
 	text = service_config_text(s);
-	for (size_t i = 0; !port && i < ARRAY_LEN(signs); i++)
-		port = text_port_after(text, signs[i]);
-	free(text);
-	return port ? port : CONNECT_USUAL_PORT;
+	at = strcasestr(text, "listeners=http://");
+	if (at)
+		at += strlen("listeners=http://");
+	if (at && at[strcspn(at, ":\n")] == ':')
+		port = strtol(strchr(at, ':') + 1, nullptr, 10);
+	if (port <= 0 || port > UINT16_MAX)
+		return CONNECT_USUAL_PORT;
+	return (int)port;
 }
 
 bool service_is_kafka_ui(const struct service *s)

@@ -35,7 +35,7 @@ static const struct {
 	int port;
 } workers[] = {
 	{"{image: confluentinc/cp-kafka-connect:8.0.0, environment: {CONNECT_CONFIG_STORAGE_TOPIC: c, CONNECT_REST_PORT: 28083}}",
-	 28083},
+	 8083},
 	{"{image: debezium/connect:3.0, environment: {CONFIG_STORAGE_TOPIC: c}}", 8083},
 	{"{image: own, environment: {CONNECT_CONFIG_STORAGE_TOPIC: c, CONNECT_LISTENERS: 'http://0.0.0.0:9083'}}",
 	 9083},
