@@ -76,6 +76,8 @@ static void cover_reader(const struct findings *f, const struct application_read
 				   MESSAGE_PLAIN(INCLUDE_IDS));
 	if (has_ids)
 		coverage_end_at(c, r->unfollowed);
+	if (has_ids && !c->lost_track.en && plan_finds_paths(&f->run->header.plan))
+		c->lost_track = MESSAGE(LOST_TRACK, who, r->unfollowed);
 }
 
 void cover_readers(const struct findings *f, struct coverage *c)

@@ -42,19 +42,21 @@ static const char check_leader_returns[] = "  - name: the leader returns\n"
 					   "\n";
 
 static const char check_write_waits[] =
-	"  # Even a client with one write at a time now waits for the broker that dies next.\n"
+	"  # Even a client with one write at a time is waiting for this broker when it dies.\n"
 	"  - name: a write waits\n"
 	"    optional: true\n"
+	"    settle: false\n"
 	"    do:\n"
-	"      - lose-responses: {node: coordinator of busiest group, for: 4s}\n"
-	"    for: 1500ms\n"
+	"      - pause: {as: frozen, node: \"coordinator of busiest group";
+
+static const char check_recovery[] =
+	"\"}\n"
+	"      - wait: 1500ms\n"
+	"      - kill: same as frozen\n"
+	"    for: 3s\n"
 	"\n"
 	"  - name: all brokers die\n"
 	"    do:\n"
-	"      - kill: coordinator of busiest group";
-
-static const char check_recovery[] =
-	"      - wait: 3s\n"
 	"      - kill: brokers\n"
 	"      - wait: 8s   # a client sees an error if the outage outlasts its timeouts\n"
 	"      - heal\n"
@@ -279,7 +281,7 @@ void check_add_phases(const struct check_request *r, struct strbuf *out)
 	/* Of kchaos' three nodes, the second one that goes takes the majority with it. */
 	strbuf_addstr(out, is_own ? "" : check_leader_returns);
 	strbuf_addstr(out, check_write_waits);
-	strbuf_addstr(out, is_own ? "\n" : ", quorum-breaking\n");
+	strbuf_addstr(out, is_own ? "" : ", quorum-breaking");
 	strbuf_addstr(out, check_recovery);
 	if (r->has_slow_faults)
 		strbuf_addstr(out, check_slow_faults);

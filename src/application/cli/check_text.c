@@ -478,9 +478,9 @@ int check_text_write(const struct check_request *r, struct strbuf *out, struct e
 		strbuf_addstr(
 			out,
 			"  - dual_writes: 0   # a request that fails is everywhere or nowhere\n");
-	if (r->is_in_order)
+	if (r->is_in_order || (!r->topic && check_has_key(r) && check_has_id(r)))
 		strbuf_addstr(out, "  - out_of_order: 0\n");
-	if (r->is_exactly_once && check_replays(r))
+	if (check_replays(r))
 		strbuf_addstr(out, "  - idempotent: all\n");
 	for (size_t i = 0; i < r->invariants.len; i++)
 		check_add_command(r, r->invariants.items[i],

@@ -13,6 +13,8 @@
 #include "cli/output/written_scenario.h"
 #include "compose/nodes/load.h"
 #include "model/run/client_habits.h"
+#include "runner/analyse/coverage/coverage.h"
+#include "runner/report/loaded_run.h"
 #include "runner/scenario/body_file.h"
 #include "runner/scenario/scenario.h"
 
@@ -287,16 +289,26 @@ static char *check_write_scenario(struct check *c, const char *compose, struct e
 	return path;
 }
 
-static bool check_path_is_sure(const struct workload_plan *w)
+/* A path in the scenario is the user's word on where it ends, so one that lacks a reader is not saved. */
+static bool check_path_is_sure(const struct workload_plan *w, const char *dir)
 {
+	struct loaded_run run;
+	struct err ignored = {};
+	bool is_whole;
+
 	for (size_t i = 0; i < w->n_arrives; i++)
 		if (w->arrives[i].is_unsure)
 			return false;
-	return w->finds_path && path_first_topic(w);
+	if (!w->finds_path || !path_first_topic(w) ||
+	    loaded_run_open(&run, dir, 0, &ignored) < 0)
+		return false;
+	is_whole = !run.f.coverage->lost_track.en;
+	loaded_run_close(&run);
+	return is_whole;
 }
 
 /* If this fails, the scenario looks for the path and the rate again. */
-static void check_save_path(void *arg, const struct plan *plan)
+static void check_save_path(void *arg, const struct plan *plan, const char *dir)
 {
 	struct check *c = arg;
 	struct check_request r = c->request;
@@ -306,7 +318,7 @@ static void check_save_path(void *arg, const struct plan *plan)
 
 	if (!users)
 		return;
-	r.found = check_path_is_sure(users) ? users : NULL;
+	r.found = check_path_is_sure(users, dir) ? users : NULL;
 	if (users->was_slowed)
 		r.every_ns = users->every_ns;
 	if ((r.found || users->was_slowed) &&

@@ -73,9 +73,9 @@
 	X(DATABASE, "database", 0, "NAMES",                                                                         \
 	  "services that fail, with commas (default: databases)")                                                   \
 	X(EXACTLY_ONCE, "exactly-once", 0, NULL,                                                                    \
-	  "fail if a reader processes a record twice")                                                              \
+	  "fail also if a topic gets a record twice")                                                               \
 	X(IN_ORDER, "in-order", 0, NULL,                                                                            \
-	  "fail if requests with one key change their order")                                                       \
+	  "fail if one key changes its order, also without {key}")                                                  \
 	X(INVARIANT, "invariant", 0, "CMD",                                                                         \
 	  "must hold when all work is done; also SERVICE:CMD")                                                      \
 	X(DEAD_LETTERS, "dead-letters", 0, "P",                                                                     \
@@ -205,7 +205,7 @@ struct cli {
 	/* what makes the name of its project unique; NULL: a new one is drawn */
 	const char *project_suffix;
 	/* Gets the plan as a run has left it; NULL: nobody. */
-	void (*after_run)(void *arg, const struct plan *plan);
+	void (*after_run)(void *arg, const struct plan *plan, const char *dir);
 	void *after_run_arg;
 };
 

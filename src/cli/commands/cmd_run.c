@@ -21,6 +21,7 @@
 #include "cli/process/run_checks.h"
 #include "cli/process/shared_cluster.h"
 #include "kafka/oauth/renewal.h"
+#include "model/run/health.h"
 #include "runner/record/writer.h"
 #include "runner/run/run.h"
 #include "runner/scenario/secrets.h"
@@ -49,11 +50,6 @@ struct attempts {
 	int repeats, most_repeats;
 	bool was_signalled;
 };
-
-static bool action_is_maintenance(const struct action_plan *a)
-{
-	return strcmp(a->kind, "maintenance") == 0;
-}
 
 static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attempts *a,
 			   struct err *e)
@@ -96,7 +92,7 @@ static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attem
 	oauth_renewal_stop();
 	live_end(&live);
 	if (cli->after_run)
-		cli->after_run(cli->after_run_arg, &o->plan);
+		cli->after_run(cli->after_run_arg, &o->plan, dir);
 	if (rc < 0 && recorded) {
 		struct err ignored = {0};
 		struct verdict_opts how = {

@@ -384,7 +384,7 @@ const struct code_advice advice_files[] = {
 	 "The run did not have the subject of the expectation: for example, no group was seen, no transaction was aborted, or no replica was compared. So it could not have failed.",
 	 "The message names what was missing. Add the workload or action that brings it about, or remove the expectation."},
 	{CODE_INCOMPLETE,
-	 "With `--complete`, a run passes only if each producer, group, topic and store that took part was checked.",
+	 "A run that searches for the path of its ids passes only if it finds the results of each reader. With `--complete`, each producer, group, topic and store must have been checked.",
 	 "`kchaos report` says for each one why it was not checked, and how to include it."},
 	{CODE_NOT_RECOVERED_YET, "The run ended while the cluster was less healthy than at the start, or a topic is gone, or a broker whose replicas are hidden.", "Raise `--wait`, or name them with `--ignore` or `--leaving`."},
 	{CODE_ROLE_UNKNOWN,

@@ -10,10 +10,8 @@
 	  "известно лишь одно место, куда пишет запрос") \
 	X(ARRIVAL_UNCLEAR_LETTERS, "several places lack ids that only one reader has set aside; check them one by one, with --arrives", \
 	  "в нескольких местах нет идентификаторов, которые отложил лишь один читатель; проверьте места по одному через --arrives") \
-	X(ARRIVAL_LATE_READER, "the reader of {0} started after the search for the path; name its results with --arrives", \
-	  "читатель ({0}) запустился после поиска пути; укажите его результаты через --arrives") \
-	X(ARRIVAL_PURGED, "{0} lacks its oldest ids; if it is an outbox, give this stage `role: passes-on`, or else `role: keeps`", \
-	  "на этапе «{0}» нет самых старых идентификаторов; если это таблица исходящих, укажите для этапа `role: passes-on`, иначе `role: keeps`") \
+	X(ARRIVAL_PURGED, "{0} lacks its oldest ids; if it deletes them by design, give this stage `role: passes-on`, or else `role: keeps`", \
+	  "на этапе «{0}» нет самых старых идентификаторов; если они удаляются намеренно, укажите для этапа `role: passes-on`, иначе `role: keeps`") \
 	X(ARRIVAL_REPLAYED, "{0} has more copies of the first ids than of the last ones, as after a replay; give that stage its `times`", \
 	  "{0}: у первых идентификаторов больше копий, чем у последних, как после повторного чтения; задайте этому этапу `times`") \
 	X(ARRIVAL_UNPROVEN_LETTERS, "missing ids are in topic {0}, but nothing proves that it holds dead letters; if it does, list it under `dead_letters`", \

@@ -74,6 +74,8 @@
 	  "размер коллекции ограничен, поэтому отсутствие не доказывает потерю") \
 	X(UNCHECKED_REMOVES, "entries of this server are deleted, popped or trimmed, so a missing one proves no loss", \
 	  "записи на этом сервере удаляются, извлекаются или обрезаются, поэтому отсутствие не доказывает потерю") \
+	X(LOST_TRACK, "the results of {0} were not found: name their place with `--arrives`, end the path with `--arrives topic:{1}`, or `--ignore` its service", \
+	  "не найдены результаты, которые даёт {0}: укажите их место через `--arrives`, закончите путь через `--arrives topic:{1}` или добавьте сервис в `--ignore`") \
 	X(UNCHECKED_NO_RESULTS, "its results were not found", \
 	  "результаты не найдены") \
 	X(UNCHECKED_NO_IDS, "no ids are followed through topic {0}", \

@@ -52,6 +52,8 @@
 	  "кластер не восстановился: {0}") \
 	X(HEALTH_NOT_YET, "the run ended with {0}", \
 	  "состояние в конце прогона: {0}") \
+	X(HEALTH_NO_CHANGE, "nothing was seen to change: if the maintenance begins later, add `--restarts N`; if it changes only what kchaos cannot see, add `--for TIME`", \
+	  "изменений не замечено: если обслуживание начинается позже, добавьте `--restarts N`; если его результат не виден kchaos, добавьте `--for TIME`") \
 	X(HEALTH_NO_RESTART, "no broker restarted", \
 	  "ни один брокер не перезапускался") \
 	X(HEALTH_RESTARTED, "{0} of {1} {1:broker|brokers} restarted", \
@@ -90,8 +92,10 @@
 	  "следите, чтобы работало большинство контроллеров") \
 	X(FIX_HEALTH_FRAGILE, "give {0} more replicas than `min.insync.replicas`; `kchaos what-if` writes the plan", \
 	  "сделайте у {0} реплик больше, чем `min.insync.replicas`; план составит `kchaos what-if`") \
-	X(FIX_HEALTH_PARTITIONS, "ask `kchaos what-if` what these topics lack, and with `--stop` and `--wait` before each stop", \
-	  "узнайте через `kchaos what-if`, чего не хватает этим топикам, а перед каждой остановкой вызывайте его с `--stop` и `--wait`") \
+	X(FIX_HEALTH_OVERLAP, "{0} went down before {1} was back in sync: run `kchaos what-if --stop NODE --wait 10m` before each stop", \
+	  "{0} остановлен раньше, чем синхронизировался {1}: перед каждой остановкой вызывайте `kchaos what-if --stop NODE --wait 10m`") \
+	X(FIX_HEALTH_PARTITIONS, "run `kchaos what-if --stop NODE --wait 10m` before each stop; it names what these topics lack", \
+	  "перед каждой остановкой вызывайте `kchaos what-if --stop NODE --wait 10m`: он назовёт, чего не хватает этим топикам") \
 	X(FIX_HEALTH_COMMITS, "look for that error in the brokers' logs; if it denies access, check the ACLs of groups", \
 	  "поищите эту ошибку в логах брокеров; если это отказ в доступе, проверьте права на группы") \
 	X(FIX_HEALTH_RECOVERY, "start {0} or look at its log; if it only needs more time, raise `--wait`", \

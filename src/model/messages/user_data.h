@@ -9,6 +9,8 @@
 	  "в {0} потеряно записей: не меньше {2}") \
 	X(DATA_RECREATED, "topic {0} was deleted and created again, and lost {2} {2:record|records}", \
 	  "топик {0} удалён и создан заново; потеряно записей: {2}") \
+	X(DATA_VANISHED, "Kafka came back without its data, and topic {0} lost up to {1} {1:record|records}", \
+	  "Kafka запустилась без своих данных, и топик {0} потерял записи: до {1}") \
 	X(DATA_DELETED, "topic {0} was deleted with {2} {2:record|records}", \
 	  "топик {0} удалён; в нём было записей: {2}") \
 	X(DATA_UNCOMPACTED, "compacted topic {0} lost {2} {2:record|records} after the change {4}", \

@@ -205,6 +205,8 @@
 	  "{0:потеряна|потеряны|потеряно} {0} из {1} {1:подтверждённой записи|подтверждённых записей|подтверждённых записей} {2}") \
 	X(FAILED_LEAST_LOST, "at least {0} {0:record|records} of {1} lost", "потеряно записей {1}: не меньше {0}") \
 	X(FAILED_OTHERS_LOST, "{0}, {1} other {1:record|records} of {2} lost", "{0} и ещё {1} {1:запись|записи|записей} {2}") \
+	X(DUPLICATES_ALLOWED, "{0} {0:duplicate|duplicates} of {1}, of which {2} {2:counts|count}", \
+	  "дубликатов ({1}): {0}, из них учитывается {2}") \
 	X(FAILED_DUPLICATED, "{0} {0:record|records} of {1} duplicated", \
 	  "{0:найден|найдены|найдено} {0} {0:дубликат|дубликата|дубликатов} среди записей {1}") \
 	X(FAILED_AND_DUPLICATED, "{0}, {1} duplicated", \

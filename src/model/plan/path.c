@@ -65,6 +65,15 @@ bool stage_may_be_outbox(const struct workload_plan *w, size_t stage)
 		(stage_source(w, stage) == FROM_REQUEST && path_first_topic(w)));
 }
 
+bool stage_may_repeat(const struct plan *p, const struct stage_plan *s)
+{
+	if (!p->allows_redelivery)
+		return false;
+	if (s->kind == STAGE_TABLE)
+		return table_only_keeps_trail(s->target);
+	return s->kind == STAGE_TOPIC || s->kind == STAGE_LOG;
+}
+
 unsigned topic_stage_places(const struct plan *plan, const char *topic)
 {
 	unsigned places = 0;
@@ -118,15 +127,21 @@ bool plan_follows_ids_in(const struct plan *p, const char *topic)
 	return false;
 }
 
+bool plan_finds_paths(const struct plan *p)
+{
+	for (size_t i = 0; i < p->n_workloads; i++)
+		if (p->workloads[i].finds_path)
+			return true;
+	return false;
+}
+
 bool plan_searches_logs(const struct plan *p)
 {
-	bool does = false;
+	bool does = plan_finds_paths(p);
 
-	for (size_t i = 0; i < p->n_workloads; i++) {
-		does |= p->workloads[i].finds_path;
+	for (size_t i = 0; i < p->n_workloads; i++)
 		for (size_t k = 0; k < p->workloads[i].n_arrives; k++)
 			does |= p->workloads[i].arrives[k].kind == STAGE_LOG;
-	}
 	return does;
 }
 

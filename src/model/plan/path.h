@@ -41,7 +41,10 @@ const char *path_first_topic(const struct workload_plan *w);
 /* Does a stage have the results of a reader? Without a topic, a URL or a command may. */
 bool path_has_reader(const struct workload_plan *w);
 bool plan_follows_ids_in(const struct plan *p, const char *topic);
+bool plan_finds_paths(const struct plan *p);
 bool plan_searches_logs(const struct plan *p);
+/* Does at-least-once delivery allow an id twice in it? Only where that repeats no effect. */
+bool stage_may_repeat(const struct plan *p, const struct stage_plan *s);
 /* Is a table of this service, or with NULL of any, a stage, or searched for one? */
 bool plan_has_table_in(const struct plan *p, const char *service);
 

@@ -62,13 +62,19 @@ static inline bool client_id_restores(const char *id)
 	return id && str_ends(id, "-restore-consumer");
 }
 
+/* Kafka Streams deletes what it has committed in it: a topic for a repartition or for a foreign-key join. */
+static inline bool topic_is_trimmed_by_streams(const char *name)
+{
+	return str_ends(name, "-repartition") || strstr(name, "-subscription-re") ||
+	       strstr(name, "-SUBSCRIPTION-RE");
+}
+
 /* Only Kafka, a registry or Kafka Streams itself writes to it. */
 static inline bool topic_is_of_framework(const char *name)
 {
 	return str_starts(name, "__") || str_starts(name, "_schemas") ||
-	       str_starts(name, "_confluent") || str_ends(name, "-repartition") ||
-	       str_ends(name, "-changelog") || strstr(name, "-subscription-re") ||
-	       strstr(name, "-SUBSCRIPTION-RE");
+	       str_starts(name, "_confluent") || str_ends(name, "-changelog") ||
+	       topic_is_trimmed_by_streams(name);
 }
 
 /* How the headers begin that Spring gives to a record which it retries. */

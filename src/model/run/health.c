@@ -192,6 +192,16 @@ int64_t health_calm_since(const struct health *h)
 	return since_ns;
 }
 
+int64_t health_troubled_since(const struct health *h)
+{
+	int64_t since_ns = INT64_MAX;
+
+	for (size_t i = 0; i < h->len; i++)
+		if (episode_is_trouble(&h->episodes[i]))
+			since_ns = ns_min(since_ns, h->episodes[i].from_ns);
+	return since_ns;
+}
+
 int64_t health_out_since(const struct health *h)
 {
 	int64_t since_ns = INT64_MAX;
@@ -270,14 +280,27 @@ bool plan_says_leaving(const struct plan *p, int32_t broker)
 	       ids_has(&leaving, broker);
 }
 
+bool action_is_maintenance(const struct action_plan *a)
+{
+	return strcmp(a->kind, "maintenance") == 0;
+}
+
 static bool action_is_not_maintenance(const struct action_plan *a)
 {
-	return strcmp(a->kind, "maintenance") != 0;
+	return !action_is_maintenance(a);
 }
 
 bool plan_only_watches(const struct plan *p)
 {
 	return p->external.servers && !plan_first_action(p, action_is_not_maintenance);
+}
+
+bool plan_awaits_change(const struct plan *p)
+{
+	const struct params *healthy = plan_health(p);
+
+	return healthy && params_num(healthy, "changes", 1) &&
+	       plan_first_action(p, action_is_maintenance);
 }
 
 char *plan_commit_group(const struct plan *p)

@@ -112,6 +112,8 @@ bool episode_is_trouble(const struct episode *x);
 
 /* When the last trouble ended. NEVER: there was none. INT64_MAX: it lasts. */
 int64_t health_calm_since(const struct health *h);
+/* When the first trouble began. INT64_MAX: there was none. */
+int64_t health_troubled_since(const struct health *h);
 /* When the oldest outage began that is trouble and lasts. INT64_MAX: there is none. */
 int64_t health_out_since(const struct health *h);
 
@@ -132,8 +134,11 @@ int64_t health_limit_ns(const struct params *healthy);
 int64_t health_before_ns(const struct params *healthy);
 /* Has the user said that this broker is to be removed? */
 bool plan_says_leaving(const struct plan *p, int32_t broker);
+bool action_is_maintenance(const struct action_plan *a);
 /* Are all its actions maintenances, so that the run has nothing to revert? */
 bool plan_only_watches(const struct plan *p);
+/* Has it a maintenance that must be seen to change something? */
+bool plan_awaits_change(const struct plan *p);
 /* The group whose commits are tried. Caller frees. */
 char *plan_commit_group(const struct plan *p);
 /* The first topic with `canary: true`; or NULL. */

@@ -29,6 +29,7 @@ enum entry_weight {
 	X(DELETED, "deleted", DAMAGE, LOST) /* count */ \
 	X(UNCOMPACTED, "uncompacted", DAMAGE, LOST) /* partitions, count, detail: the setting */ \
 	X(DELETED_UNREAD, "deleted-unread", DAMAGE, SKIPPED) /* group, partitions, count */ \
+	X(WILL_DELETE, "will-delete", DAMAGE, NONE) /* group, count, detail: the setting */ \
 	X(OFFSETS_LOST, "offsets-lost", DAMAGE, NONE) /* group, partitions, count: its lag */ \
 	X(TOPIC_STOPPED, "topic-stopped", DAMAGE, NONE) /* ns */ \
 	X(TOPIC_THROTTLED, "topic-throttled", DAMAGE, NONE) /* count: per cent of its rate */ \
@@ -36,7 +37,6 @@ enum entry_weight {
 	X(UNCLEAN_UNSEEN, "unclean-unseen", DOUBT, NONE) /* partitions */ \
 	X(IDLE_OFFSETS_GONE, "idle-offsets-gone", DOUBT, NONE) /* as OFFSETS_LOST */ \
 	X(PURGED_UNSEEN, "purged-unseen", DOUBT, NONE) /* partitions, count */ \
-	X(WILL_DELETE, "will-delete", WARNING, NONE) /* group, count, detail: the setting */ \
 	X(MAY_DELETE, "may-delete", WARNING, NONE) /* the same */ \
 	X(PURGED, "purged", WARNING, NONE) /* count */ \
 	X(MAY_SKIP, "may-skip", WARNING, NONE) /* group, partitions: the new ones, count */ \
@@ -56,6 +56,7 @@ enum entry_weight {
 	X(RARE_TOPIC, "rare-topic", UNCHECKED, NONE) \
 	X(RARE_GROUP, "rare-group", UNCHECKED, NONE) /* only a group */ \
 	X(IGNORED_GROUP, "ignored-group", TOTAL, NONE) /* only a group */ \
+	X(OTHER_CHANGE, "other-change", TOTAL, NONE) /* nothing: an ACL, a quota or a leader has changed, or a topic is new */ \
 	X(PASSWORDS, "passwords", TOTAL, NONE) /* nothing: the cluster asks for SASL */ \
 	X(BUSY_TOPICS, "busy-topics", TOTAL, NONE) /* count: those that still are; ns: watched before */ \
 	X(BUSY_GROUPS, "busy-groups", TOTAL, NONE) /* the same */ \
@@ -66,6 +67,7 @@ enum entry_weight {
 #define ENTRY_SIGNS(X) \
 	X(NONE, "") \
 	X(UNCLEAN, "unclean") /* a leader from outside the last ISR */ \
+	X(EMPTY_DISKS, "empty-disks") /* Kafka came back without its metadata; only the analysis sets it */ \
 	X(COMPACTED, "compacted") /* so the count is that of offsets */ \
 	X(SETTING, "setting") /* detail: its change */ \
 	X(ACL_REMOVED, "acl-removed") /* detail: operation and principal */ \

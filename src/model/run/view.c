@@ -110,6 +110,8 @@ static void apply_reach(struct node_view *n, const struct event *ev)
 	if (n->answers[ev->side] != ev->up || !n->answers_since[ev->side])
 		n->answers_since[ev->side] = ev->at_ns;
 	n->answers[ev->side] = ev->up;
+	n->awaits_metadata |= !ev->up && ev->side == SIDE_BROKER &&
+			      n->metadata_offset >= 0;
 	n->refuses[ev->side] = !ev->up && (fact_id(&ev->fact) == FACT_REFUSED ||
 					   fact_id(&ev->fact) == FACT_NOT_SERVED);
 	if (!ev->up && ev->side == SIDE_CONTROLLER)
@@ -223,6 +225,7 @@ static void apply_metadata(struct node_view *n, const struct event *ev)
 	if (ev->offset != n->metadata_offset)
 		n->metadata_moved_ns = ev->at_ns;
 	n->metadata_offset = ev->offset;
+	n->awaits_metadata = false;
 	if (ev->offset > n->highest_metadata_offset)
 		n->highest_metadata_offset = ev->offset;
 }
@@ -319,6 +322,12 @@ static bool view_prefers(const struct view *v, const struct node_view *n,
 	return !view_is_fresh(v, to, SIDE_BROKER);
 }
 
+/* One that responds again still has the partitions from before its absence, until it reports its metadata. */
+static bool view_hears_broker(const struct node_view *n)
+{
+	return n->answers[SIDE_BROKER] && !n->awaits_metadata;
+}
+
 static const struct node_view *freshest(const struct view *v, bool must_answer)
 {
 	const struct node_view *best = NULL;
@@ -326,8 +335,7 @@ static const struct node_view *freshest(const struct view *v, bool must_answer)
 	for (size_t i = 0; i < v->len; i++) {
 		const struct node_view *n = &v->nodes[i];
 
-		if (!(n->roles & ROLE_BROKER) ||
-		    (must_answer && !n->answers[SIDE_BROKER]))
+		if (!(n->roles & ROLE_BROKER) || (must_answer && !view_hears_broker(n)))
 			continue;
 		if (n->partitions.len && (!best || view_prefers(v, n, best)))
 			best = n;

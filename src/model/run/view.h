@@ -55,6 +55,8 @@ struct node_view {
 	int32_t reported_epoch;
 	int64_t metadata_offset; /* -1: unknown */
 	int64_t highest_metadata_offset, metadata_moved_ns;
+	/* It was away, and has not reported an offset since. */
+	bool awaits_metadata;
 	struct ids unfenced, fenced; /* brokers according to this broker's metadata */
 	struct partition_views partitions;
 };

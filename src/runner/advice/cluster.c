@@ -127,9 +127,10 @@ bool advise_on_user_data(struct advice_search *s, const struct expect_result *j)
 	/* With a limit of time, `healthy` has failed by an outage. */
 	if (!sum.worst || (expect_is(s->x, EXPECT_OF_HEALTH) && j->limit > 0))
 		return false;
-	subject = sum.worst->group && sum.worst->kind != ENTRY_DELETED_UNREAD
-			  ? sum.worst->group
-			  : sum.worst->topic;
+	subject = sum.worst->topic;
+	if (sum.worst->group && sum.worst->kind != ENTRY_DELETED_UNREAD &&
+	    sum.worst->kind != ENTRY_WILL_DELETE)
+		subject = sum.worst->group;
 	name = watched_shown_name(subject ? subject : "");
 	(void)advise((struct fix_case){s, FIX_DATA, (int)sum.worst->kind, name,
 				       .entry = sum.worst});

@@ -230,6 +230,48 @@ static struct message say_fragile(const struct fix_case *c)
 	return MESSAGE(FIX_HEALTH_FRAGILE, message_of_names(&fragile));
 }
 
+/* Returns the absence of another broker that had not ended when `stop` began; or nullptr. */
+static const struct episode *absence_before(const struct health *h,
+					    const struct episode *stop)
+{
+	for (const struct episode *x = h->episodes; x < h->episodes + h->len; x++)
+		if ((x->symptom == SYMPTOM_DOWN || x->symptom == SYMPTOM_LAGGING) &&
+		    x->id != stop->id && !x->was_at_start &&
+		    x->from_ns + x->bar_ns < stop->from_ns - stop->bar_ns &&
+		    (x->is_open || x->to_ns - x->bar_ns > stop->from_ns + stop->bar_ns))
+			return x;
+	return nullptr;
+}
+
+/* The first stop that lies in the outage, and in the absence of another broker; or nullptr. */
+static const struct episode *case_overlapping_stop(const struct fix_case *c)
+{
+	const struct health *h = c->search->f->health;
+	const struct episode *out = c->ailment->longest;
+
+	for (const struct episode *x = h->episodes; x < h->episodes + h->len; x++)
+		if (x->symptom == SYMPTOM_DOWN &&
+		    (out->is_open || x->from_ns < out->to_ns) &&
+		    (x->is_open || x->to_ns > out->from_ns) && absence_before(h, x))
+			return x;
+	return nullptr;
+}
+
+static bool if_stops_overlap(const struct fix_case *c)
+{
+	return case_overlapping_stop(c) != nullptr;
+}
+
+static struct message say_overlap(const struct fix_case *c)
+{
+	const struct episode *stop = case_overlapping_stop(c);
+	const struct episode *away = absence_before(c->search->f->health, stop);
+	SCOPED(text_free) char *second = external_node_name(stop->id, ROLE_BROKER);
+	SCOPED(text_free) char *first = external_node_name(away->id, ROLE_BROKER);
+
+	return MESSAGE(FIX_HEALTH_OVERLAP, message_text(second), message_text(first));
+}
+
 static bool if_broker_is_ill(const struct fix_case *c)
 {
 	return c->cause == SYMPTOM_BROKER || c->cause == SYMPTOM_EMPTY_BROKER;
@@ -258,6 +300,11 @@ static bool if_election_was_unclean(const struct fix_case *c)
 static bool if_client_has_stopped(const struct fix_case *c)
 {
 	return c->entry->sign == SIGN_MEMBERS || c->entry->sign == SIGN_LEADER;
+}
+
+static bool if_disks_were_empty(const struct fix_case *c)
+{
+	return c->entry->sign == SIGN_EMPTY_DISKS;
 }
 
 static bool if_change_is_known(const struct fix_case *c)
@@ -307,14 +354,16 @@ static const struct fix_row cluster_fix_rows[] = {
 	{"check-quorum", FIX_HEALTH, SYMPTOM_QUORUM, RANK_DECIDES, SAYS(FIX_HEALTH_QUORUM)},
 	{"check-commits", FIX_HEALTH, SYMPTOM_COMMITS, RANK_DECIDES, SAYS(FIX_HEALTH_COMMITS)},
 	{"spare-replicas", FIX_HEALTH, ANY_CAUSE, RANK_SHARES, {if_symptom_is_outage, if_topics_are_fragile}, .say = say_fragile},
+	{"stops-overlap", FIX_HEALTH, ANY_CAUSE, RANK_SHARES, {if_symptom_is_outage, if_stops_overlap}, .say = say_overlap},
 	{"ask-what-if", FIX_HEALTH, ANY_CAUSE, RANK_USUAL, {if_symptom_is_outage}, SAYS(FIX_HEALTH_PARTITIONS)},
 	{"await-recovery", FIX_HEALTH, ANY_CAUSE, RANK_USUAL, .unless = {if_symptom_is_outage}, .say = say_unrecovered},
 
 	{"no-unclean", FIX_DATA, ENTRY_TRUNCATED, RANK_PRECEDES, {if_election_was_unclean}, SAYS(FIX_DATA_UNCLEAN)},
 	{"find-truncation", FIX_DATA, ENTRY_TRUNCATED, RANK_PRECEDES, .unless = {if_election_was_unclean}, SAYS(FIX_DATA_TRUNCATED)},
+	{"lost-disks", FIX_DATA, ANY_CAUSE, RANK_DECIDES, {if_disks_were_empty}, SAYS(REMEDY_KEEP_DISKS)},
 	{"stopped-client", FIX_DATA, ANY_CAUSE, RANK_DECIDES, {if_client_has_stopped}, SAYS(FIX_DATA_CLIENT)},
 	{"revert-change", FIX_DATA, ANY_CAUSE, RANK_USUAL, {if_change_is_known}, SAYS(FIX_DATA_REVERT)},
-	{"ignore-change", FIX_DATA, ANY_CAUSE, RANK_USUAL, .unless = {if_change_is_known}, SAYS(FIX_DATA_INTENDED)},
+	{"ignore-change", FIX_DATA, ANY_CAUSE, RANK_USUAL, .unless = {if_change_is_known, if_disks_were_empty}, SAYS(FIX_DATA_INTENDED)},
 };
 /* clang-format on */
 FIX_SECTION(CLUSTER_FIXES, cluster_fix_rows)

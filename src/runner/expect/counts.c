@@ -150,6 +150,9 @@ static struct message count_of_subject(const struct findings *f, const struct su
 		 of = is_lost ? s->tally.acked
 			      : s->tally.sent - (s->ids ? s->ids->before_up : 0);
 
+	if (!is_lost && s->tally.duplicated > n)
+		return MESSAGE(DUPLICATES_ALLOWED, s->tally.duplicated,
+			       subject_name(f, s), n);
 	if (s->source == SOURCE_IDS)
 		return MESSAGE_OF(is_lost ? MSG_ARRIVAL_LOST_OF
 					  : MSG_ARRIVAL_DUPLICATED_OF,

@@ -153,6 +153,8 @@ static struct caveat *overrule_by_coverage(const struct overruling *o)
 {
 	if (o->rigour & JUDGE_COMPLETE && coverage_next(o->f, COVERAGE_NOT_CHECKED, NULL))
 		return caveat_new(CODE_INCOMPLETE, coverage_sentence(o->f));
+	if (o->f->coverage && o->f->coverage->lost_track.en)
+		return caveat_new(CODE_INCOMPLETE, o->f->coverage->lost_track);
 	return NULL;
 }
 
@@ -203,7 +205,7 @@ static const struct overrule_row {
 	{overrule_by_unfinished_phase, OVER_PASSING_RUN, 0},
 	/* No expectation had anything to judge. */
 	{overrule_by_nothing_judged, OVER_PASSING_RUN, 0},
-	/* With `--complete`, something was not checked. */
+	/* The results of a reader were not found; or with `--complete`, anything was not checked. */
 	{overrule_by_coverage, OVER_PASSING_RUN, 0},
 };
 

@@ -21,7 +21,7 @@ const struct field scenario_fields[] = {
 	{"capture", FIELD_BOOL, 0, "false", NULL,
 	 "observe all clients of the brokers by a passive capture of their packets"},
 	{"delivery", FIELD_CHOICE, 0, "exactly-once", "exactly-once|at-least-once",
-	 "what your application promises; at-least-once: ids that a reader processes again are a warning, and do not count for `duplicated`"},
+	 "what your application promises; at-least-once allows repetitions in topics and audit tables"},
 	{"ignore", FIELD_LIST, 0, NULL, NULL,
 	 "services that are no part of the application: their clients are not judged, awaited or restarted"},
 	{"setup", FIELD_LIST, 0, NULL, NULL,

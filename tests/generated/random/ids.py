@@ -110,18 +110,23 @@ class Ids:
         return {*early[: reported.get("before_start", 0)], *late}
 
     def counted(self, member: str, idempotent_topics: set[str]) -> int:
-        """What an expectation counts: with at-least-once, only duplicates that the first topic has.
+        """What an expectation counts: with at-least-once, each effect that happened twice.
 
-        Those of idempotent writers count only if they reach a place outside Kafka.
+        In a topic, log or audit table, that is only what the first topic has twice, and in a topic only if its writer is not idempotent.
         """
         if member != "duplicated" or not self.allows_redelivery:
             return self.totals()[member]
         first = next((s for s in self.stages if s.planned["kind"] == "topic"), None)
-        if not first:
-            return 0
-        is_idempotent = first.planned["target"] in idempotent_topics
-        last = [s for s in self.last_stages if not (is_idempotent and s.planned["kind"] == "topic")]
-        return sum(min(first.excess(n), max((s.excess(n) for s in last), default=0)) for n in self.requests)
+
+        def harm(stage: Stage, seq: int) -> int:
+            kind = stage.planned["kind"]
+            if kind not in ("topic", "log") and "audit" not in stage.planned["target"]:
+                return stage.excess(seq)
+            if not first or (kind == "topic" and first.planned["target"] in idempotent_topics):
+                return 0
+            return min(first.excess(seq), stage.excess(seq))
+
+        return sum(max(harm(stage, seq) for stage in self.last_stages) for seq in self.requests)
 
     def last_excess(self, seq: int) -> int:
         return max(stage.excess(seq) for stage in self.last_stages)

@@ -144,7 +144,10 @@ class Expectation:
             for counted in (service.due(self.period), sure)
             if counted
         ]
-        return self.within_limits(min(shares), max(shares))
+        allowed = self.within_limits(min(shares), max(shares))
+        missed = [service.fate(row) for row in sure if service.fate(row) != "served"]
+        is_one_late = missed == ["late"] and self.number.get("at_least", 1e6) < 1e6
+        return Allowed(allowed.may_pass or is_one_late, allowed.may_fail, allowed.value)
 
     def outage(self, service: Service) -> Allowed:
         """One that began in the period and never ended may have any length."""

@@ -29,12 +29,14 @@ state_of() { field "$name" '[x["state"] for x in r["application"]["checklist"] i
 says() { grep -qE -- "$1" <(tr -s ' \n' ' ' <"$work/$name.out") || is 1 0 "$name"; }
 
 correct() {
-	record "$name" check_bank careful 'billing once' projection --in-order --invariant "$books"
-	check "a bank with an audit log, updated_at and rejects passes" is "$rc" 0 "$name"
+	record "$name" check_bank careful 'billing once' projection --invariant "$books"
+	check "a bank with an audit log, updated_at and rejects does not fail" is "$rc" 4 "$name"
+	check "only its projection, which keeps no ids, is undecided" says 'INCONCLUSIVE the results of group projection were not found'
 	check "without a warning: $(problems)" test -z "$(problems)"
 	check "order and the replay were tried" test "$(state_of out-of-order) $(state_of not-idempotent)" = "not-found not-found"
 	check "its rejects are set aside" says '[0-9]+ set aside in declined'
 	live check "the service of the URL begins the path" grep -q 'path: api → table outbox' "$work/$name.err"
+	live check "a path that lacks a reader is not saved" grep -q 'find_path: true' "$work/$name-project/kchaos-check.yaml"
 	live check "the saved scenario is valid" "$KCHAOS" validate -q "$work/$name-project/kchaos-check.yaml"
 }
 

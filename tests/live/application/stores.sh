@@ -50,13 +50,9 @@ branches() {
 unseen_reader() {
 	live prepare_stores "$name" 'worker.py billing retry invoices totals' 'worker.py audit drop nothing'
 	fail_databases
-	check "a reader without results does not fail the run" is $rc 0 "$name"
-	check "the verdict names it, and the table without ids" \
-		says 'PASS up to topic orders; not checked: what group audit does with the records, and the rows in table totals;'
+	check "a reader without results makes the run inconclusive" is $rc 4 "$name"
+	check "the verdict names it, and the way out" says 'INCONCLUSIVE the results of group audit were not found.*--arrives topic:orders'
 	check "the other reader does not vouch for it" says 'skipped after errors \(for second\)'
-	cp -R "$work/$name" "$work/complete"
-	"$KCHAOS" analyse --complete "$work/complete" >"$work/complete.out" 2>"$work/complete.err"
-	check "--complete makes it inconclusive" is $? 4 complete
 }
 
 dead_letters() {

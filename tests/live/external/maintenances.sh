@@ -14,8 +14,16 @@ set -uo pipefail
 case_nothing() {
 	cluster dedicated 3
 	watch -- true
+	check "$name: the run is inconclusive" is "$rc" 4 "$name"
+	says 'nothing was seen to change'
+}
+
+# As after `kubectl rollout restart`, the brokers restart when the command has ended.
+case_ordered() {
+	cluster dedicated 3
+	maintenance 'detach "sleep 5; restart 2; sleep 5; restart 3"'
 	verdict PASS
-	check "$name: the verdict says that nothing happened" grep -q 'no broker restarted' <<<"$(statements PASS)"
+	says '2 of 3 brokers restarted'
 }
 
 case_sigterm() {
@@ -27,7 +35,7 @@ case_sigterm() {
 case_topic() {
 	cluster dedicated 3
 	steps 'admin create canary; in_sync'
-	maintenance 'admin hosted 1 >seen/topics' --topic canary
+	maintenance 'admin hosted 1 >seen/topics' --topic canary --for 1s
 	verdict PASS
 	check "$name: it creates no topic" lacks grep kchaos- <<<"$(seen topics)"
 	live check "$name: the topic stays" ./maintain 'admin hosted 1 | grep -x canary >/dev/null'

@@ -185,7 +185,7 @@ case_later() {
 	retention_check=3600000 shop
 	echo 'admin configure ledger retention.ms 604800; admin configure orders min.insync.replicas 1' >"$work/changes"
 	maintenance '. ./changes; sleep 3'
-	outcome 0
+	outcome 1
 	says 'retention\.ms'
 	says 'min\.insync\.replicas'
 	says 'will delete.*nightly|nightly.*will delete'

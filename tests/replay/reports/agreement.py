@@ -205,7 +205,8 @@ def compare_csv(results: dict, text: str) -> Iterator[str]:
 
 def compare_languages(english: str, russian: str) -> Iterator[str]:
     """The verdict has the same counts."""
-    counts = [sorted(re.findall(r"\b\d\d+\b", re.findall(r"^\*\*.*", text, re.MULTILINE)[0])) for text in (english, russian)]
+    verdicts = [re.findall(r"^\*\*.*", text, re.MULTILINE)[0] for text in (english, russian)]
+    counts = [sorted(re.findall(r"\b\d\d+\b", re.sub(r"\d+(\.\d+){3}:\d+", "", verdict))) for verdict in verdicts]
     if counts[0] != counts[1]:
         yield f"the verdict has {counts[0]} in English, and {counts[1]} in Russian"
 

@@ -85,6 +85,8 @@ def compare_decided(results: dict, page: str) -> Iterator[str]:
     number = re.search(r"\d[\d.]*", text)
     # The sentence may split the number: "464 requests lost, 12 other records lost".
     said = results["sentence"] + "".join(f" {sum(map(int, x))}" for x in re.findall(r"^(\d+) of .*, (\d+) other", results["sentence"]))
+    # Of several risks, the verdict has the worst.
+    number = None if "risks in the Compose file" in what else number
     if not decided or (number and not re.search(rf"(?<![\d.]){re.escape(number[0])}(?!\.?\d)", said)):
         yield f"the first figure is {what}: {text}, but the verdict is {results['sentence']}"
     failed = {results["expectations"][x["failed"]]["kind"] for x in results.get("figures", []) if x["failed"] is not None}
@@ -165,7 +167,9 @@ def check_series() -> Iterator[str]:
     """A series passes within the boundary of its runs."""
     with tempfile.TemporaryDirectory() as scratch:
         for name in ("A1", "A2"):
-            shutil.copytree(kept.run("stores-unseen-reader"), Path(scratch, name))
+            header = Path(shutil.copytree(kept.run("stores-unseen-reader"), Path(scratch, name)), "run.json")
+            # As if the user had named the path.
+            header.write_text(re.sub(r'("finds_path": *)true', r"\1false", header.read_text(encoding="utf-8")), encoding="utf-8")
         for options, wanted in (((), "pass: passed 2 of 2; up to topic orders; not checked: what group audit does"),
                                 (("--complete",), "inconclusive: passed 0 of 2")):
             said = subprocess.run([kept.PROGRAM, "compare", *options, scratch], capture_output=True, text=True, check=False).stdout

@@ -19,7 +19,7 @@ OWNER += "|scenario's own|самого сценария|not traced to a client|�
 OWNER += "|their offsets|по их смещениям"
 # Limits, numbered phases, the end of a list, and what else can be lost.
 NO_CLAIM = re.compile(r"(at most|at least|exactly|from \d+ to) \d+ (acknowledged )?records (lost|duplicated)|(?<!records )\b(lost|duplicated): \d+"
-                      r"|^\W*\d+ lost\b(?![:,])|lost responses|\.\.\. and \d+ more lost|потерянных подтверждённых записей: |дубликатов: не "
+                      r"|^\W*\d+ lost\b(?![:,])|lost responses|no acknowledged record may be lost|\.\.\. and \d+ more lost|потерянных подтверждённых записей: |дубликатов: не "
                       r"|no such loss|^no loss\)|proves no loss|refused or lost|the (fault )?loss|(is|are|responses) lost|^\W*lost \d+ \d+")
 SENTENCE_END = re.compile(r"(?<=[^\d\s]\.) (?=[A-ZА-Я*])|(?<=\.\*\*) ")
 

@@ -91,6 +91,8 @@ def check_application(results: dict, lines: list[str]) -> Iterator[str]:
     for word in ("lost", "duplicated"):
         total = sum(map(int, re.findall(rf"(\d+) (?:of \d+ )?(?:[a-z]+ )*{word}", sentence)))
         parts = [int(n) for n in re.findall(rf"✗ (\d+) {word}", text)]
+        if not total and re.search(r"more expectations? failed", sentence):
+            continue
         # A request may be lost on several branches, which the findings then name.
         if total != sum(parts) and not (re.search(r"\((table|topic) ", text) and max(parts, default=0) <= total < sum(parts)):
             yield f"{parts} {word} do not add up to {total}"

@@ -14,7 +14,6 @@ from pathlib import Path
 import kept
 from edits import (
     BESIDE,
-    FETCH,
     JOIN_GROUP,
     MARKED_FAILED,
     NOTES,
@@ -369,14 +368,6 @@ def stage_is_busy(run):
 
 
 # ---- other runs ----
-
-@edit(says="K959")
-def path_ends_too_soon(run):
-    """The path is taken for a found one, and its only reader has no success until the first fault is over."""
-    run.change_header(run.workload, finds_path=True)
-    over = next(event["t"] for event in run.lines("events.jsonl") if event["event"] == "action" and event["step"] == "undone")
-    run.remove(NOTES, lambda note: note["kind"] == "served" and note.get("request") == FETCH and note["at_ns"] < over)
-
 
 @edit(prevents=LOST)
 def id_is_in_unproven_topic(run):

@@ -3,6 +3,7 @@
 #include "application/analyse/clients/poisoned.h"
 #include "application/analyse/clients/readers.h"
 #include "base/mem.h"
+#include "base/str.h"
 #include "model/plan/action.h"
 #include "runner/analyse/subjects/acceptance.h"
 #include "runner/analyse/subjects/subject.h"
@@ -315,13 +316,15 @@ static enum msg_id client_trial_of_backlog(const struct client_trial *t)
 static enum msg_id client_trial_of_replay(const struct client_trial *t)
 {
 	const struct fact *spared = client_note(t->f, t->c, FACT_NOT_REPLAYED);
+	const struct fact *replayed = client_note(t->f, t->c, FACT_REPLAYED);
 
 	if (!t->c->seen->n_groups ||
 	    (!spared && client_trial_of_results(t, false) == NOT_ITS))
 		return NOT_ITS;
+	if (!spared && replayed && !str_is(fact_value(replayed, "records"), "0"))
+		return TRIED;
 	if (!spared)
-		return client_note(t->f, t->c, FACT_REPLAYED) ? TRIED
-							      : MSG_TRY_NOT_REPLAYED;
+		return MSG_TRY_NOT_REPLAYED;
 	if (strcmp(fact_value(spared, "why"), "transactions") == 0)
 		return MSG_TRY_TRANSACTIONS;
 	if (strcmp(fact_value(spared, "why"), "busy") == 0)

@@ -199,6 +199,23 @@ static uint64_t stage_requests_of(const struct arrival_stage_finding *s, uint64_
 	return (records * s->lost + s->lost_copies - 1) / s->lost_copies;
 }
 
+/* Does at-least-once delivery allow the duplicates that begin here? Not if they reach a last stage that may not repeat. */
+static bool hop_may_repeat(const struct hop *h)
+{
+	const struct plan *plan = &h->f->run->header.plan;
+
+	for (size_t last = h->to; last < h->w->n_arrives; last++) {
+		if (!stage_is_last(h->w, last) || !h->ids->stages[last].duplicated ||
+		    stage_may_repeat(plan, &h->w->arrives[last]))
+			continue;
+		for (int i = (int)last; i != FROM_REQUEST;
+		     i = stage_parent(h->w, (size_t)i))
+			if (i == (int)h->to)
+				return false;
+	}
+	return plan->allows_redelivery;
+}
+
 /* The capture counts retries. Records that a new process has written again are duplicates only by their ids. */
 static void hop_judge_copies(const struct hop *h)
 {
@@ -342,7 +359,7 @@ static void hop_judge_readers(const struct hop *h, const struct captured_client 
 				       arrival_stage_name(h->w, (size_t)h->source)));
 	hop_mark_deployment(h, DAMAGE_DUPLICATED, p);
 	p->example = stage_duplicated_example(&h->ids->stages[h->to]);
-	p->is_risk = h->f->run->header.plan.allows_redelivery;
+	p->is_risk = hop_may_repeat(h);
 	p->place = hop_branch(h);
 	p->is_outside_kafka = h->w->arrives[h->to].kind != STAGE_TOPIC;
 }
@@ -471,12 +488,11 @@ static uint64_t application_traced(const struct application *a, enum damage_kind
 	return n;
 }
 
-/* At-least-once delivery allows those that begin outside Kafka, unless every id has them. */
+/* Those that begin outside Kafka count only if they may not repeat, or if every id has them. */
 static bool hop_duplicates_may_count(const struct hop *h)
 {
 	return h->ids->tally.duplicated > h->ids->redelivered &&
-	       (!h->f->run->header.plan.allows_redelivery ||
-		h->w->arrives[h->to].kind == STAGE_TOPIC ||
+	       (!hop_may_repeat(h) || h->w->arrives[h->to].kind == STAGE_TOPIC ||
 		!stage_surplus(h->ids, h->to));
 }
 
@@ -516,13 +532,13 @@ static void ids_judge(const struct findings *f, struct application *a,
 					  .ids = ids,
 					  .to = s,
 					  .source = stage_source(w, s)});
-	if (!path_first_topic(w) && ids->redelivered) {
+	if (!path_first_topic(w) && ids->tally.duplicated) {
 		struct client_problem *p = client_add_problem(
 			application_entry(a, arrival_stage_name(w, w->n_arrives - 1)),
-			PROBLEM_REPROCESSED, ids->redelivered,
-			MESSAGE(APP_REPROCESSED_ALONE, ids->redelivered));
+			PROBLEM_REPROCESSED, ids->tally.duplicated,
+			MESSAGE(APP_REPROCESSED_ALONE, ids->tally.duplicated));
 
-		p->is_risk = true;
+		p->is_risk = ids->tally.duplicated == ids->redelivered;
 		p->example = stage_duplicated_example(&ids->stages[w->n_arrives - 1]);
 	}
 	if (ids->dual_writes) {

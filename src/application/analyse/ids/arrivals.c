@@ -203,15 +203,19 @@ static bool stage_is_due_to_have_ids(const struct id_lookup *t, size_t stage)
 	       (s->kind == STAGE_TABLE && !t->f->n_exits);
 }
 
-/* An outbox that is cleaned once a minute still had its rows before the first fault. Without a role, any row may be deleted. */
+/* An outbox or a table of jobs that is cleaned once a minute still had its rows before the first fault. Without a role, any row may be deleted. */
 static int64_t stage_purged_ns(const struct id_lookup *t, size_t stage)
 {
 	const struct stage_plan *s = &t->plan->arrives[stage];
 	bool lacks_oldest = false;
 
-	if (s->is_role_given || !stage_may_be_outbox(t->plan, stage) ||
-	    stage_store_has_died(t, stage))
+	if (s->is_role_given || s->kind != STAGE_TABLE || stage_store_has_died(t, stage))
 		return 0;
+	if (!stage_may_be_outbox(t->plan, stage))
+		return s->role == STAGE_KEEPS && t->first_sent_ns[stage] != INT64_MAX
+			       ? t->first_sent_ns[stage]
+			       : 0;
+
 	for (size_t i = 0; i < t->plan->n_arrives; i++)
 		lacks_oldest |= (stage_parent(t->plan, i) == (int)stage ||
 				 stage_source(t->plan, stage) == FROM_REQUEST) &&

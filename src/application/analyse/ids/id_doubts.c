@@ -28,26 +28,6 @@ static bool stage_is_unread(const struct stage_case *x)
 	return !x->t->is_read[x->stage];
 }
 
-/* The path ends at a topic whose first reader came after the search for the path, so its results were not followed. */
-static bool path_ends_too_soon(const struct stage_case *x)
-{
-	const struct workload_plan *w = x->t->plan;
-	const struct stage_plan *s = &w->arrives[x->stage];
-	const struct findings *f = x->t->f;
-	int64_t first_ns = INT64_MAX;
-
-	if (!w->finds_path || s->kind != STAGE_TOPIC || !stage_is_last(w, x->stage))
-		return false;
-	for (size_t i = 0; f->capture && i < f->capture->n_clients; i++) {
-		const struct captured_client *c = &f->capture->clients[i];
-
-		if (!c->is_unjudged && c->first_success_ns != NEVER &&
-		    text_list_has(&c->topics_read, s->target))
-			first_ns = ns_min(first_ns, c->first_success_ns);
-	}
-	return first_ns != INT64_MAX && first_ns > f->first_fault_ns;
-}
-
 /* A restart of the application has emptied the stage, which may be a list in memory. */
 static bool stage_is_volatile(const struct stage_case *x)
 {
@@ -78,11 +58,6 @@ static struct message say_unread(const struct stage_case *x)
 
 	return MESSAGE(ARRIVAL_UNREAD, arrival_stage_name(x->t->plan, x->stage),
 		       message_recorded(ev && ev->text ? ev->text : ""));
-}
-
-static struct message say_late_reader(const struct stage_case *x)
-{
-	return MESSAGE(ARRIVAL_LATE_READER, arrival_stage_name(x->t->plan, x->stage));
 }
 
 static struct message say_emptied(const struct stage_case *x)
@@ -123,8 +98,6 @@ static const struct stage_doubt_rule {
 	{RULE(stage_was_not_looked_up, "documents-mongo-correct, edited"),
 	 CODE_STAGE_UNREAD, say_not_looked_up},
 	{RULE(stage_is_unread, "live-ids-unseen"), CODE_STAGE_UNREAD, say_unread},
-	{RULE(path_ends_too_soon, "guide-deploy-fixed, edited"), CODE_STAGE_UNREAD,
-	 say_late_reader},
 	{RULE(stage_is_volatile, "design-outbox, edited"), CODE_STAGE_UNREAD,
 	 say_emptied},
 	{RULE(empty_table_may_be_outbox, "design-outbox, edited"), CODE_ROLE_UNKNOWN,
@@ -185,7 +158,8 @@ void lookup_doubts(struct id_lookup *t)
 							      : "")));
 	lookup_doubt_excuse(t);
 	for (size_t i = 0; i < t->plan->n_arrives; i++)
-		if (t->may_be_replayed[i] && !t->f->run->header.plan.allows_redelivery &&
+		if (t->may_be_replayed[i] &&
+		    !stage_may_repeat(&t->f->run->header.plan, &t->plan->arrives[i]) &&
 		    stage_is_last(t->plan, i))
 			lookup_doubt(t, CODE_ROLE_UNKNOWN,
 				     MESSAGE(ARRIVAL_REPLAYED,

@@ -35,7 +35,7 @@ static uint64_t lookup_redelivered(struct id_lookup *t, uint32_t seq, size_t las
 	const struct stage_plan *stages = t->plan->arrives;
 	int64_t written = 0, behind_reader = 0, retries = 0, rest;
 
-	if (!t->f->run->header.plan.allows_redelivery ||
+	if (!stage_may_repeat(&t->f->run->header.plan, &stages[last]) ||
 	    t->out->stages[last].least_times > t->out->stages[last].most_due)
 		return 0;
 	for (int i = (int)last; i != FROM_REQUEST; i = stage_parent(t->plan, (size_t)i)) {

@@ -46,6 +46,8 @@ struct coverage {
 	struct text_list last_topics;
 	/* The same for logs. */
 	struct text_list last_logs;
+	/* The first reader whose results the search for the path has not found, and what to do; or none. It prevents a pass. */
+	struct message lost_track;
 };
 
 /* The last step of findings_make(). */

@@ -1,6 +1,7 @@
 #include "runner/analyse/programs/overtaken.h"
 
 #include "base/str.h"
+#include "model/run/client_habits.h"
 #include "model/run/watched.h"
 #include "runner/analyse/common/log_starts.h"
 #include "runner/analyse/subjects/durations.h"
@@ -21,8 +22,7 @@ void overtaken_add_log_start(struct overtaken *o, const struct run *run,
 {
 	int64_t from = o->offsets[0].offset;
 
-	/* Kafka Streams deletes records of its repartition topics as soon as it has committed them. */
-	if (!o->n_offsets || str_ends(ev->topic, "-repartition") ||
+	if (!o->n_offsets || topic_is_trimmed_by_streams(ev->topic) ||
 	    !watched_offset_is_valid(
 		    &(struct partition_offset){ev->partition, ev->offset}))
 		return;

@@ -146,6 +146,7 @@ static const enum msg_id entry_phrases[ENTRY_LEADERS + 1] = {
 static const enum msg_id sign_phrases[SIGN_COUNT] = {
 	[SIGN_NONE] = MSG_COUNT,
 	[SIGN_UNCLEAN] = MSG_DATA_SIGN_UNCLEAN,
+	[SIGN_EMPTY_DISKS] = MSG_COUNT,
 	[SIGN_COMPACTED] = MSG_COUNT,
 	[SIGN_SETTING] = MSG_DATA_SIGN_SETTING,
 	[SIGN_ACL_REMOVED] = MSG_DATA_SIGN_ACL_REMOVED,
@@ -168,6 +169,8 @@ struct message entry_sentence(const struct data_entry *x)
 {
 	struct message count = message_number((uint64_t)x->count), m;
 
+	if (x->sign == SIGN_EMPTY_DISKS)
+		return MESSAGE(DATA_VANISHED, entry_text(x->topic), count);
 	if (x->sign == SIGN_COMPACTED)
 		count = MESSAGE(DATA_UP_TO, count);
 	m = MESSAGE_OF(x->kind < ARRAY_LEN(entry_phrases) ? entry_phrases[x->kind]

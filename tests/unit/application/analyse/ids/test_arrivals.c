@@ -326,13 +326,13 @@ static void await_start(void)
 	plan_find_start(&k.run.header.plan);
 }
 
-LOOP_TEST(at_least_once_allows_only_the_duplicates_of_readers, 3)
+LOOP_TEST(an_effect_that_happens_twice_fails_whatever_the_delivery, 3)
 {
 	k.run.header.plan.allows_redelivery = _i > 0;
 	request(1000, OUTCOME_ACKED, 1, 1);
 	request(21000, OUTCOME_ACKED, _i == 2 ? 2 : 1, 2);
-	ck_assert_uint_eq(judge_drained()->redelivered, _i == 1);
-	ck_assert_int_eq(verdicts.overall, _i == 1 ? VERDICT_PASS : VERDICT_FAIL);
+	ck_assert_uint_eq(judge_drained()->redelivered, 0);
+	ck_assert_int_eq(verdicts.overall, VERDICT_FAIL);
 }
 
 LOOP_TEST(ids_from_before_the_start_of_the_reader_are_not_lost, 2)

@@ -436,12 +436,16 @@ TEST(duplicates_count_at_the_worst_last_stage_from_where_they_began)
 	FATE("1122", "found, duplicated at c");
 }
 
-TEST(at_least_once_allows_what_no_writer_has_duplicated)
+TEST(at_least_once_allows_in_an_audit_table_what_no_writer_has_duplicated)
 {
+	static char audit[] = "audit_log";
+
 	path("tkkt", "-abc");
 	is.run.header.plan.allows_redelivery = true;
 	text_list_add(&is.clients[1].topics_written, "c");
 	is.clients[0].records.duplicated = 1;
+	FATE("2112", "found, duplicated at d");
+	is.stages[3].target = audit;
 	FATE("2112", "found, duplicated at d, redelivered");
 	FATE("1223", "found, duplicated 2 at b, redelivered");
 	FATE("1122", "found, duplicated at c, redelivered");
