@@ -234,6 +234,8 @@
 	  "один сервер начального подключения: клиент начинает с {0} и без него не подключился к другим брокерам за {1}") \
 	X(APP_NEVER_BACK, "never came back: unavailable since {0}, although Kafka was healthy again for {1}", \
 	  "работа не возобновилась: обслуживания нет с {0}, хотя Kafka была исправна уже {1}") \
+	X(APP_PARTITION_NEVER_BACK, "never came back: group {0} committed nothing in one of its partitions since {1}, although records waited and Kafka was healthy again for {2}", \
+	  "работа не возобновилась: группа {0} ничего не фиксирует в одной из партиций с {1}, хотя записи ждут, а Kafka была исправна уже {2}") \
 	X(APP_GROUP_NEVER_BACK, "never came back: group {0} committed nothing since {1}, although records waited and Kafka was healthy again for {2}", \
 	  "работа не возобновилась: группа {0} ничего не фиксирует с {1}, хотя записи ждут, а Kafka была исправна уже {2}") \
 	X(APP_CONSUMER_ENDED, "never came back: the consumer ended with exit code 0 at {0}", \

@@ -10,6 +10,8 @@
 	  "известно лишь одно место, куда пишет запрос") \
 	X(ARRIVAL_UNCLEAR_LETTERS, "several places lack ids that only one reader has set aside; check them one by one, with --arrives", \
 	  "в нескольких местах нет идентификаторов, которые отложил лишь один читатель; проверьте места по одному через --arrives") \
+	X(ARRIVAL_MAY_WAIT, "ids that {0} lacks are still in the table before it; if that is no outbox, give it `role: keeps`, or else a longer `drain_quiet`", \
+	  "идентификаторы, которых нет на этапе «{0}», ещё лежат в таблице перед ним; если это не таблица исходящих, укажите для неё `role: keeps`, иначе увеличьте `drain_quiet`") \
 	X(ARRIVAL_PURGED, "{0} lacks its oldest ids; if it deletes them by design, give this stage `role: passes-on`, or else `role: keeps`", \
 	  "на этапе «{0}» нет самых старых идентификаторов; если они удаляются намеренно, укажите для этапа `role: passes-on`, иначе `role: keeps`") \
 	X(ARRIVAL_REPLAYED, "{0} has more copies of the first ids than of the last ones, as after a replay; give that stage its `times`", \

@@ -78,6 +78,7 @@ static const struct recorded_row {
 	/* Why a run ended before the first fault. */
 	{"*, while programs of this machine waited for a CPU * % of the time", "{0}; программы на этой машине {1} % времени ждали процессора"},
 	{"responses to '*' took up to *", "ответы на запросы «{0}» занимали до {1}"},
+	{"cut short by a signal", "сигналом"},
 	{"at least *% of scheduled records succeeded in time*", "вовремя обслужено не менее {0} % запланированного{1}"},
 	{"*% (*, * of * in time)", "{0} % ({1}, {2} из {3} вовремя)"},
 	{"in '*' it expected *, and observed *", "в фазе «{0}» ожидалось: {1}; наблюдалось: {2}"},

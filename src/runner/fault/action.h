@@ -40,7 +40,7 @@ struct deferred_undo {
 	const struct client_change *clients;
 };
 
-/* The last action of a phase that was not harmless, as a wait is. */
+/* The last action of the run that was not harmless, as a wait is. */
 struct previous_action {
 	const struct action_plan *plan; /* NULL: there is none, or it has failed */
 	struct ids nodes;               /* those that it changed */

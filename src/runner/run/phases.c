@@ -155,7 +155,7 @@ static void previous_action_update(struct previous_action *p, const struct actio
 
 /* -1 only if the run must stop; a failed action is in the record, and makes the phase inconclusive. */
 static int phase_run_action(struct running_scenario *r, int phase, int action,
-			    struct previous_action *previous, struct err *e)
+			    struct err *e)
 {
 	atomic_bool *cancel = phase_may_finish(r) ? &r->signals.must_finish : &r->cancel;
 	struct action_task t;
@@ -163,7 +163,7 @@ static int phase_run_action(struct running_scenario *r, int phase, int action,
 
 	action_task_init(&t, r, phase, action);
 	t.ctx.cancel = cancel;
-	t.ctx.previous = t.plan->n_inner ? NULL : previous;
+	t.ctx.previous = t.plan->n_inner ? NULL : &r->previous_action;
 	if (parts_before_action(r, t.plan, &t.ctx, e) < 0)
 		return -1;
 	rc = running_call(r, phase_action_thread, &t, cancel, e);
@@ -174,7 +174,7 @@ static int phase_run_action(struct running_scenario *r, int phase, int action,
 			    t.err.msg);
 	if (t.plan->label && t.rc == 0)
 		node_labels_set(&r->node_labels, t.plan->label, &t.result.nodes);
-	previous_action_update(previous, &t);
+	previous_action_update(&r->previous_action, &t);
 	action_result_release(&t.result);
 	return rc;
 }
@@ -212,7 +212,6 @@ static void note_late(struct running_scenario *r, int phase, const struct action
 static int phase_run_actions(struct running_scenario *r, int phase, struct err *e)
 {
 	const struct phase_plan *ph = &r->plan->phases[phase];
-	struct previous_action previous = {0};
 	int rc = 0;
 
 	for (size_t i = 0; rc == 0 && i < ph->n_actions; i++) {
@@ -223,9 +222,8 @@ static int phase_run_actions(struct running_scenario *r, int phase, struct err *
 		if (rc == 0 && at > 0)
 			note_late(r, phase, &ph->actions[i]);
 		if (rc == 0)
-			rc = phase_run_action(r, phase, (int)i, &previous, e);
+			rc = phase_run_action(r, phase, (int)i, e);
 	}
-	ids_release(&previous.nodes);
 	return rc;
 }
 

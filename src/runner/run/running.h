@@ -80,6 +80,7 @@ struct running_scenario {
 	/* the reason for ending the run, found by running_may_continue() */
 	struct err stop;
 	struct node_labels node_labels;
+	struct previous_action previous_action;
 	struct timed timed; /* faults with a duration */
 	bool has_timed;
 	bool has_recorded; /* teardown.c: the load had started, so there is something to analyse */

@@ -41,6 +41,13 @@ class Stage:
     def lacks(self, seq: int) -> bool:
         return not self.passes_on and not self.has(seq)
 
+    def awaits_row(self, seq: int) -> bool:
+        """The table before this topic may be an outbox that still has the row."""
+        table = self.parent
+        if not table or (self.planned["kind"], table.planned.get("place", table.planned["kind"])) != ("topic", "table"):
+            return False
+        return self.lacks(seq) and table.has(seq) and (table.passes_on or not table.planned.get("is_role_given"))
+
     def branch(self) -> list[Stage]:
         """From the request to this stage."""
         return [*(self.parent.branch() if self.parent else []), self]
@@ -82,6 +89,8 @@ class Ids:
         has_other_kafka = any(c["kind"] == "other_kafka" for c in run.replacement.get("changes", []))
         uncommitted = self.accepted if has_other_kafka else uncommitted
         self.waiting = {seq for seq in uncommitted - self.excused - self.set_aside if any(s.lacks(seq) for s in self.stages)}
+        self.in_outbox = {seq for seq in self.accepted - self.excused - self.set_aside - self.waiting if any(s.awaits_row(seq) for s in self.stages)}
+        self.waiting |= self.in_outbox
 
     def usual_branches(self, run: Recording, rows: list[tuple[int, ...]]) -> list[list[int]]:
         """Topics beside the path that get a few of the ids instead of the last stage, well before the first fault."""

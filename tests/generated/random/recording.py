@@ -81,7 +81,7 @@ class Recording:
         self.is_replaced = bool(run.get("replacement", {}).get("nodes"))
         self.snapshots = self.stream("snapshots")
         self.by_kind: dict[str, list[Json]] = {}
-        for name in ("events", "observer", "engine", "load", "instrument", "watched", "user-data"):
+        for name in ("events", "observer", "engine", "load", "instrument", "watched", "user-data", "health"):
             for event in self.stream(name):
                 self.by_kind.setdefault(event["event"], []).append(event)
         for events in self.by_kind.values():

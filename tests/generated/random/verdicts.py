@@ -158,6 +158,9 @@ class Expectation:
         allowed = self.within_limits(
             max(0, longest(before, part) - waited - MS), longest(windows, whole) + MS
         )
+        if any(event["symptom"] == "canary" for event in self.run.events("health")):
+            # The time in which the canary lacks replicas does not count.
+            return Allowed(True, allowed.may_fail, allowed.value)
         latest = part.end - service.late_after
         if "at_most" in self.number and any(
             outage.end == FOREVER
@@ -616,6 +619,7 @@ class Expectation:
             "K958": lambda: any(s.is_read and not s.copies for s in stages),
             "K959": lambda: any(not s.is_read for s in stages),
             "K960": lambda: any(not ids.is_drained or ids.has_old_backlog or bool(ids.waiting) for ids in self.facts.ids.values()),
+            "K981": lambda: any(ids.in_outbox for ids in self.facts.ids.values()),
             "K970": self.may_miss_records,
             "K974": lambda: is_open or (self.kind == "exited" and not self.run.events("offsets")),
             "K975": lambda: self.lacks_service() or self.may_not_be_back(),

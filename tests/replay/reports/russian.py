@@ -78,8 +78,10 @@ def check_run(run, allowed):
     names = ["kafka-reassign-partitions.sh", os.path.basename(run), *own_names(run, kept.report(run.name, "describe"), kept.results(run.name))]
     # true, consumer: values of settings
     values = {x["text"] for part in header["plan"]["topics"] + header["plan"]["workloads"] for x in part["config"].values()}
+    # The cause of an overload is recorded as text.
+    phases = {phase["name"] for phase in header["plan"]["phases"]} if "K913" in kept.results(run.name)["sentence"] else set()
     rules = {x["rule"] for x in header.get("review", {}).get("findings", [])}
-    allowed = allowed | values | rules | {"true", "false"}
+    allowed = allowed | values | phases | rules | {"true", "false"}
     for shape, path in kept.tell_many(run, SHAPES, run.parent).items():
         text = path.read_text(encoding="utf-8")
         if "Заголовок" not in text or "Описание" not in text:

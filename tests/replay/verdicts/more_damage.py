@@ -183,7 +183,6 @@ CASES = (
     ("stores-unseen-reader", [drop(1, 10, 20)], "fail"),
     ("stores-unseen-reader", [], "inconclusive"),
     ("stores-unseen-reader", [(edit_plan, {"finds_path": False})], "pass"),
-    ("bank-correct", [(edit_plan, {"finds_path": False})], "pass"),
     ("stores-dead-letters", [(edit_plan, {"names_dead_letters": False, "dead_letters": []})], "inconclusive"),
     ("stores-dead-letters", [(edit_plan, {"dead_letters": []})], "fail"),
     ("design-outbox", [(edit_plan, {"role": "undecided"}, 1)], "inconclusive"),
@@ -206,4 +205,9 @@ for kind in (IDS, RECORDS, CAPTURED):
     fit = [run.name for run in whole if (run / kind.path).exists() and 1000 < (run / kind.path).stat().st_size < 500_000]
     drawn = chance.sample(fit, min(len(fit), int(os.environ.get("ROUNDS", "6"))))
     check(sum(try_run(run_name, kind, chance) for run_name in drawn) > 0, f"{kind.path}: the first edit made some runs fail")
+
+problems = {client["name"]: [p["kind"] for p in client["problems"]] for client in judge("held-in-rebalance")["application"]["clients"]}
+check("never-back" not in problems["billing"], f"a reader that commits after a long rebalance has not stayed away: {problems}")
+waiting, kept_rows = (judge("late-outbox", *edits)["arrivals"][0] for edits in ((), [(edit_plan, {"is_role_given": True}, 0)]))
+check((waiting["lost"], kept_rows["lost"]) == (55, 1227), "rows that wait in a table are lost only if it is said to be no outbox")
 sys.exit(failed)

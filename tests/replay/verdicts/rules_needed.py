@@ -231,14 +231,6 @@ def table_may_be_purged(run):
     run.drop_ids(run.ids(0)[:200], 0)
 
 
-@edit(prevents=LOST)
-def id_awaits_relay(run):
-    last = run.ids(3)[-1:]
-    run.add_exit("api", 170)
-    run.drop_ids(last, 2, 3)
-    run.add_ids(last, 1)
-
-
 @edit(prevents="K960")
 def id_is_uncommitted_behind_poison(run):
     """In spring-bugs, whose reader is stuck on the poison record."""

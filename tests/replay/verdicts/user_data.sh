@@ -39,12 +39,12 @@ check "a list without its end checks nothing" has roll/results.json "not checked
 unpack live-user-data-later "$work/later"
 unpack live-watch-nothing "$work/nothing"
 check "a change that will delete unread records fails" test "$(verdicts later)" = "fail pass pass pass pass"
-check "its fix names the topic" has later/report.md 'name ledger in'
+check "its fix names the topic" has later/report.html 'name ledger in'
 check "a command that changes nothing is inconclusive" test "$(verdicts nothing)" = "inconclusive pass pass pass pass"
 
 unpack watch-hasty-roll "$work/hasty"
 verdicts hasty >/dev/null
-check "restarts that overlap are named" has hasty/report.md 'kafka2 went down before kafka3 was back in sync'
+check "restarts that overlap are named" has hasty/report.html 'kafka2 went down before kafka3 was back in sync'
 check "an older epoch is no new leader" python3 -c 'import json, sys
 steps = [x for topic in json.load(open(sys.argv[1]))["topics"] for x in topic["leaders"]]
 epochs = [[x["epoch"] for x in steps if x["partition"] == p] for p in range(3)]
@@ -53,4 +53,4 @@ sys.exit(not all(len(x) > 1 and x == sorted(x) for x in epochs))' "$work/hasty/r
 unpack watch-empty-node "$work/empty"
 verdicts empty >/dev/null
 check "a node that comes back empty is named" has empty/report.md 'Kafka came back without its data, and topic orders lost'
-check "and its loss is not to be ignored" lacks empty/report.md 'if that is intended'
+check "and its loss is not to be ignored" lacks empty/report.html 'if that is intended'

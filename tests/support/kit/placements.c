@@ -363,7 +363,6 @@ static void play_phase(struct placement_player *x, int phase)
 	const struct phase_plan *ph = &x->plan->phases[phase];
 
 	x->phase = ph->name;
-	x->previous = NULL;
 	for (size_t i = 0; i < ph->n_actions && !x->problem->len; i++)
 		play_action(x, &ph->actions[i]);
 	if (x->rules & PLACEMENT_KEEPS_QUORUM)

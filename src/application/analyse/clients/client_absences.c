@@ -2,6 +2,7 @@
 #include "application/analyse/clients/client_returns.h"
 
 #include "application/analyse/clients/poisoned.h"
+#include "base/str.h"
 #include "model/run/client_habits.h"
 #include "runner/analyse/cluster/exits.h"
 
@@ -54,6 +55,8 @@ struct absence_case {
 	/* the one whose offsets show the outage; NULL: the capture does */
 	const struct watch_finding *group;
 	struct span span;
+	/* The part of it that is the client's. It is shorter if the group has resumed its commits in other partitions. */
+	struct span own;
 	bool may_be_idle;
 	/* It began with a restart by kchaos. */
 	bool follows_restart;
@@ -63,6 +66,41 @@ struct absence_case {
 	const struct exit_finding *exit;
 	int64_t finished_ns;
 };
+
+static bool event_is_commit_in(const struct event *ev, const struct absence_case *x)
+{
+	return ev->kind == EVENT_OFFSETS && str_is(ev->name, x->group->name) &&
+	       ev->at_ns > x->span.from_ns && ev->at_ns < x->span.to_ns;
+}
+
+/* NEVER: it has none within the absence. */
+static int64_t group_last_commit_ns(const struct absence_case *x)
+{
+	const struct timeline *t = &x->f->run->timeline;
+
+	for (size_t i = t->len; i-- > 0;)
+		if (event_is_commit_in(&t->at[i], x))
+			return t->at[i].at_ns;
+	return NEVER;
+}
+
+/* Kafka may hold a whole group in a rebalance. So a partition's time counts from the commit that ended the group's last silence. */
+static struct span absence_own_span(const struct absence_case *x)
+{
+	const struct timeline *t = &x->f->run->timeline;
+	int64_t last_ns = x->span.from_ns;
+	struct span own = x->span;
+
+	for (size_t i = 0; x->group && i < t->len; i++) {
+		if (!event_is_commit_in(&t->at[i], x))
+			continue;
+		if (t->at[i].at_ns - last_ns >
+		    ns_max(SILENCE_IGNORED_NS, stall_threshold_ns(x->group)))
+			own.from_ns = t->at[i].at_ns;
+		last_ns = t->at[i].at_ns;
+	}
+	return own;
+}
 
 /* The client was started while its only bootstrap server was down. That is named already. */
 static bool absence_is_of_bootstrap(const struct absence_case *x)
@@ -240,7 +278,7 @@ static struct message say_new_group(const struct absence_case *x)
 static struct message say_too_soon(const struct absence_case *x)
 {
 	return MESSAGE(RECOVERED_TOO_SOON, x->c->name,
-		       message_duration(cluster_whole_ns(x->f, x->span)));
+		       message_duration(cluster_whole_ns(x->f, x->own)));
 }
 
 static struct message say_kept_out(const struct absence_case *x)
@@ -256,8 +294,10 @@ static struct message say_may_wait(const struct absence_case *x)
 static struct message say_never_back(const struct absence_case *x)
 {
 	struct message since = message_when(x->f, x->span.from_ns);
-	struct message whole = message_duration(cluster_whole_ns(x->f, x->span));
+	struct message whole = message_duration(cluster_whole_ns(x->f, x->own));
 
+	if (x->group && group_last_commit_ns(x) > x->span.from_ns + SILENCE_IGNORED_NS)
+		return MESSAGE(APP_PARTITION_NEVER_BACK, x->group->name, since, whole);
 	return x->group ? MESSAGE(APP_GROUP_NEVER_BACK, x->group->name, since, whole)
 			: MESSAGE(APP_NEVER_BACK, since, whole);
 }
@@ -318,9 +358,10 @@ static void client_judge_absence(struct application_client *c, struct absence_ca
 	ending = absence_ending_span(&x);
 	x.exit = client_exit_in(x.f, c, ending);
 	x.finished_ns = client_finished_ns(x.f, c, ending);
+	x.own = absence_own_span(&x);
 	x.by_length = comeback_after(
 		x.f,
-		(struct absence){.span = x.span,
+		(struct absence){.span = x.own,
 				 .may_be_idle = x.may_be_idle,
 				 .has_lag = x.group != NULL,
 				 .commit_ns = x.group ? stall_threshold_ns(x.group) : 0,

@@ -63,28 +63,6 @@ static bool id_may_be_in_unread_topic(const struct missing_id_case *x)
 
 /* ---- the id may still come ---- */
 
-/* The id is in an outbox whose relay has ended for good, and had no time to pass it on. */
-static bool id_awaits_relay(const struct missing_id_case *x)
-{
-	const struct id_lookup *t = x->t;
-	const struct stage_plan *s = &t->plan->arrives[x->stage];
-	int parent = stage_parent(t->plan, x->stage);
-	int64_t poison_ns = findings_poison_ns(t->f);
-
-	if (s->kind != STAGE_TOPIC || !s->by || parent == FROM_REQUEST ||
-	    t->plan->arrives[parent].kind != STAGE_TABLE || !t->counts[x->r->seq][parent])
-		return false;
-	for (size_t i = 0; i < t->f->n_exits; i++) {
-		const struct exit_finding *end = &t->f->exits[i];
-
-		if (exit_is_of(t->f, end, s->by) && end->started_ns == NEVER &&
-		    x->r->sent_ns > end->at_ns - ID_IN_CLIENT_NS &&
-		    (poison_ns == NEVER || end->at_ns < poison_ns))
-			return true;
-	}
-	return false;
-}
-
 /* A topic to which the requests are written directly gets nothing from a reader. */
 static bool stage_may_need_reader(const struct missing_id_case *x)
 {
@@ -232,6 +210,21 @@ static bool stage_is_busy(const struct missing_id_case *x)
 	return ev && ev->foreign > 0 && id_is_among_last(x);
 }
 
+/* The table before the topic still has the row of an accepted request, and may be an outbox that tries again later. */
+static bool row_may_await_retry(const struct missing_id_case *x)
+{
+	const struct id_lookup *t = x->t;
+	const int parent = stage_parent(t->plan, x->stage);
+	const struct stage_plan *before;
+
+	if (x->r->outcome != OUTCOME_ACKED || parent == FROM_REQUEST ||
+	    t->plan->arrives[x->stage].kind != STAGE_TOPIC)
+		return false;
+	before = &t->plan->arrives[parent];
+	return before->kind == STAGE_TABLE && t->counts[x->r->seq][parent] &&
+	       !(before->is_role_given && before->role == STAGE_KEEPS);
+}
+
 /* The project has a second Kafka, which kchaos does not read. A mirror may have left the id there. */
 static bool id_may_wait_in_other_kafka(const struct missing_id_case *x)
 {
@@ -250,7 +243,6 @@ static const struct missing_id_rule missing_id_rules[] = {
 	 FATE_IN_UNPROVEN_TOPIC},
 	{RULE(id_may_be_in_unread_topic, "documents-mongo-correct, edited"),
 	 FATE_UNKNOWN},
-	{RULE(id_awaits_relay, "design-outbox, edited"), FATE_ON_ITS_WAY},
 	{RULE(id_is_uncommitted_behind_poison, "spring-bugs, edited"),
 	 FATE_BEHIND_POISON},
 	{RULE(id_is_uncommitted, "documents-mongo-correct, edited"), FATE_ON_ITS_WAY},
@@ -269,6 +261,8 @@ static const struct missing_id_rule missing_id_rules[] = {
 	 CODE_STAGE_UNREAD, MSG_ARRIVAL_COMPACTED},
 	{RULE(stage_is_busy, "documents-mongo-correct, edited"), FATE_EXCUSED,
 	 CODE_NOT_DRAINED, MSG_ARRIVAL_BUSY},
+	{RULE(row_may_await_retry, "late-outbox"), FATE_EXCUSED, CODE_ROLE_UNKNOWN,
+	 MSG_ARRIVAL_MAY_WAIT},
 	{RULE(id_may_wait_in_other_kafka, "documents-mongo-correct, edited"),
 	 FATE_EXCUSED, CODE_STAGE_UNREAD, MSG_ARRIVAL_OTHER_KAFKA},
 	{OTHERWISE, FATE_LOST},

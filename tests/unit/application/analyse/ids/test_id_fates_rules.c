@@ -385,7 +385,6 @@ TEST(a_request_meets_a_failing_database_only_well_within_the_fault)
 TEST(a_dual_write_is_a_failed_request_that_a_first_stage_has_lost)
 {
 	path("tkt", "-ab");
-	FATE("100", "lost at b");
 	request->outcome = OUTCOME_REJECTED;
 	FATE("000", "rejected");
 	ck_assert(out.is_dual_write_tried);
@@ -497,22 +496,13 @@ TEST(what_a_table_of_unknown_order_lacks_is_no_dual_write)
 	FATE("10", "rejected, stored, dual write");
 }
 
-TEST(rows_wait_for_a_relay_that_has_ended)
+TEST(a_row_before_a_topic_is_lost_only_if_its_table_is_said_to_be_no_outbox)
 {
-	struct exit_finding exit = {.program = app, .at_ns = S(15), .started_ns = NEVER};
-
 	path("tk", "-a");
-	is.stages[1].by = app;
+	FATE("10", "unverified, excused");
+	is.stages[0].is_role_given = true;
+	is.stages[0].role = STAGE_KEEPS;
 	FATE("10", "lost at b");
-	is.f.exits = &exit;
-	is.f.n_exits = 1;
-	FATE("10", "unverified, on its way");
-	exit.started_ns = S(30);
-	FATE("10", "lost at b");
-	exit.started_ns = NEVER;
-	exit.at_ns = S(100);
-	FATE("10", "lost at b");
-	is.f.exits = NULL;
 }
 
 TEST(a_killed_reader_may_have_committed_one_id_that_it_has_not_printed)
