@@ -24,7 +24,7 @@ for place in ${PLACES:-0 1 2}; do
 	record "place-$place" check_with_coordinator_at "$place"
 	check "place $place: a correct application passes" is "$rc" 0 "place-$place"
 	read -r seen first second < <(python3 "$roles/placement.py" "$work/place-$place" "$partitions")
-	check "place $place: the coordinator was there at the kill (seen: $seen)" test "$seen" = "$place"
-	check "place $place: the first kill takes two nodes, and the second one the third" test "$first $second" = "2 1"
+	check "place $place: the coordinator was there when it froze (seen: $seen)" test "$seen" = "$place"
+	check "place $place: two nodes freeze, and the third dies after them" test "$first $second" = "2 1"
 	check "place $place: nothing is left" nothing_left
 done
