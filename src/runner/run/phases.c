@@ -365,6 +365,7 @@ int running_phases(struct running_scenario *r, struct err *e)
 		if (rc == 0)
 			rc = phase_follow_up(r, i, e);
 	}
+	ids_release(&r->previous_action.nodes);
 	atomic_store(&r->signals.may_skip_phases, false);
 	if (rc < 0 && r->is_cut_short && !signals_seen(&r->signals)) {
 		running_stage(

@@ -25,7 +25,6 @@ static void running_release(struct running_scenario *r)
 	running_free_cold_starts(r);
 	parts_close(r);
 	node_labels_release(&r->node_labels);
-	ids_release(&r->previous_action.nodes);
 	event_queue_release(&r->queue);
 	(void)pthread_mutex_destroy(&r->interruptible_lock);
 	free(r->workloads);
