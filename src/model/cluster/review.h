@@ -26,6 +26,7 @@
 	X(UNUSABLE_DATA, "unusable-data", "узел не может писать в свой каталог данных") \
 	X(MEMORY_LIMIT, "memory-limit", "куча не помещается в память контейнера") \
 	X(NOEXEC_TMP, "noexec-tmp", "брокер не сможет загрузить библиотеки сжатия") \
+	X(HEALTH_CHECK, "failing-health-check", "проверка состояния исправного узла не проходит") \
 	X(NO_GRACEFUL_SHUTDOWN, "no-graceful-shutdown", "остановка узла действует как авария") \
 	X(SLOW_FAILOVER, "slow-failover", "отказ узла обнаруживается слишком поздно") \
 	X(CONFLICTING_TIMEOUTS, "conflicting-timeouts", "тайм-ауты противоречат друг другу") \

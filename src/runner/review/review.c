@@ -185,6 +185,9 @@ static void review_note_lines(struct reviewer *r)
 {
 	FOR_EACH_NODE (n, r) {
 		review_note_line(r, n, nullptr, n->service->at);
+		if (n->service->spec.health.test.len)
+			review_note_line(r, n, (char[]){"healthcheck"},
+					 node_key_place(n, "healthcheck"));
 		for (size_t i = 0; i < n->settings.len; i++)
 			review_note_line(r, n, n->settings.items[i].key,
 					 n->settings.items[i].at);

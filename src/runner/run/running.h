@@ -202,6 +202,8 @@ int running_await_user(struct running_scenario *r, int phase, struct err *e);
 int running_prove_overrides(struct running_scenario *r, struct err *e);
 /* Adds the advertised addresses that do not lead to their brokers to the review. */
 int running_check_listeners(struct running_scenario *r, struct err *e);
+/* The same for a node's health check that fails, if the scenario expects `risks`. */
+int running_try_health_checks(struct running_scenario *r, struct err *e);
 
 /* Before the load: waits for the project's set-up, and raises the replicas of its topics. */
 int running_raise_topics(struct running_scenario *r, struct err *e);

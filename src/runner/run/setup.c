@@ -302,7 +302,8 @@ static int setup_cluster_and_load(struct running_scenario *r, struct err *e)
 		return -1;
 	if (r->is_too_small)
 		return 0;
-	if (running_check_listeners(r, e) < 0 || setup_check_actions(r, e) < 0)
+	if (running_check_listeners(r, e) < 0 || running_try_health_checks(r, e) < 0 ||
+	    setup_check_actions(r, e) < 0)
 		return -1;
 	return setup_load(r, e);
 }

@@ -2,8 +2,8 @@
 # The harm that the rules of the review foretell happens on real clusters, and a red job says where and why. Each case is a
 # shipped cluster with a few other lines. docs/internals/tested-rules.md says which case shows which rule.
 #
-#	CASES=a,b   only these of: clients refusals computed starts shared stop heartbeat authorizer blame volume exit min_isr
-# Covers: src/runner/review/ src/runner/run/listener_check src/model/cluster/review src/runner/analyse/cluster/review_text
+#	CASES=a,b   only these of: clients refusals computed starts shared stop heartbeat authorizer blame volume exit min_isr health
+# Covers: src/runner/run/health_check src/runner/review/ src/runner/run/listener_check src/model/cluster/review src/runner/analyse/cluster/review_text
 # Covers: src/runner/expect/risks src/compose/nodes/image_variables src/cli/open/file_review
 # shellcheck disable=SC2016 # variables of Compose and of containers
 set -uo pipefail
@@ -238,6 +238,19 @@ case_min_isr() {
 	check "the summary is short" is_short min_isr
 }
 
-cases=${CASES:-clients refusals computed starts shared stop heartbeat authorizer blame volume exit min_isr}
+# With JMX_PORT, each of Kafka's tools tries to open the node's own port.
+case_health() {
+	local test='s|^\( *\)hostname: .*|&\n\1healthcheck: {test: /opt/kafka/bin/kafka-topics.sh --bootstrap-server kafka1:19092 --list, interval: 1h}|'
+	cluster 1 "$test"
+	scenario 1 '' 'risks: {at_most: 100}'
+	job healthy scenario.yaml
+	check "a health check that works is no finding" test "$(grep -c failing-health-check healthy/run.json)" = 0
+	cluster 1 "$test" "$(setting 'JMX_PORT: 9999')"
+	scenario 1 '' 'risks: 0'
+	job health scenario.yaml
+	check "one that fails makes the job red, with its own error" annotates health healthcheck: 'health check of kafka1 .*already in use'
+}
+
+cases=${CASES:-clients refusals computed starts shared stop heartbeat authorizer blame volume exit min_isr health}
 for name in ${cases//,/ }; do "case_$name"; done
 check "nothing is left" nothing_left
