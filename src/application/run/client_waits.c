@@ -8,6 +8,9 @@
 /* Changes of a group's offsets within this time may be of one commit. */
 #define ONE_COMMIT_NS (500 * NS_PER_MS)
 
+/* A group that commits more rarely than this is not seen to work through a backlog. */
+constexpr int64_t BACKLOG_MOVES_NS = 2 * NS_PER_S;
+
 enum awaited_work { AWAITED_WRITE, AWAITED_FETCH, AWAITED_COMMIT };
 
 struct awaited_client {
@@ -25,6 +28,8 @@ struct awaited_client {
 	/* of a group: records so far, and whether it has none to commit */
 	int64_t committed;
 	bool is_caught_up;
+	/* of a group: its records so far when it has done the backlog that it had at `backlog_ns` */
+	int64_t backlog_end, backlog_ns;
 	/* of a group: two of its commits came as close as those of most clients */
 	bool commits_often;
 	/* the longest time limit that it has outlasted since `last_ns` */
@@ -135,6 +140,7 @@ void client_waits_update(struct client_waits *c, const struct live_traffic *t,
 	if (n_known != c->n_known)
 		c->news_ns = now_ns;
 	c->n_known = n_known;
+	c->now_ns = now_ns;
 	for (size_t i = 0; i < t->n_clients; i++) {
 		if (client_commit_ns(t->clients[i].client_id) > AUTO_COMMIT_NS)
 			client_waits_note_rare_commits(c, &t->clients[i]);
@@ -156,6 +162,10 @@ void client_waits_update(struct client_waits *c, const struct live_traffic *t,
 		}
 		a->committed = g->committed.total;
 		a->is_caught_up = watched_lag(g, w) == 0;
+		if (a->backlog_ns == c->since_ns)
+			continue;
+		a->backlog_ns = c->since_ns;
+		a->backlog_end = a->committed + watched_lag(g, w);
 	}
 }
 
@@ -208,6 +218,17 @@ static bool awaited_is_missing(const struct client_waits *c,
 	       !awaited_was_replaced(c, a);
 }
 
+/* The next fault is to meet it without that backlog. It is no reason for the wait to time out. */
+static bool awaited_works_off_backlog(const struct client_waits *c,
+				      const struct awaited_client *a)
+{
+	return a->work == AWAITED_COMMIT && !a->is_caught_up &&
+	       a->committed < a->backlog_end &&
+	       a->last_ns > ns_max(c->since_ns, c->now_ns - BACKLOG_MOVES_NS) &&
+	       c->now_ns + BACKLOG_MOVES_NS < c->since_ns + c->timeout_ns &&
+	       !text_list_has(&c->unawaited_groups, a->origin);
+}
+
 bool client_waits_hold(const struct client_waits *c, struct strbuf *seen)
 {
 	static const char *const missing[] = {[AWAITED_WRITE] = "has not written",
@@ -223,6 +244,9 @@ bool client_waits_hold(const struct client_waits *c, struct strbuf *seen)
 				    a->work == AWAITED_COMMIT ? "group " : "",
 				    *a->origin ? a->origin : "a client on this machine",
 				    missing[a->work]);
+		else if (awaited_works_off_backlog(c, a))
+			strbuf_addf(seen, "%sgroup %s has a backlog", n++ ? ", " : "",
+				    a->origin);
 	}
 	return n == 0;
 }

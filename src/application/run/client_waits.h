@@ -2,7 +2,7 @@
  * client_waits.h - the conditions `clients: served` and `clients: started`, about the user's application.
  *
  * Each client that has written must be acknowledged, each one that has read must fetch, and each
- * group with a backlog must commit, after the wait began. One that has outlasted a wait is awaited
+ * group with a backlog must commit, after the wait began, and gets time to finish it. One that has outlasted a wait is awaited
  * again only by a longer one, so that a dead client does not cost the time limit of every phase.
  * Clients that are idle by design are not awaited.
  * Owner: the run; client_waits_release(). Threads: one. Fails: never.
@@ -23,6 +23,8 @@ struct client_waits {
 	/* kchaos has restarted the application, so clients repeat the work of their start. */
 	bool is_restarted;
 	int64_t since_ns, timeout_ns;
+	/* of the last update */
+	int64_t now_ns;
 	/* the number of clients, groups and topics, and when it last changed */
 	size_t n_known;
 	int64_t news_ns;

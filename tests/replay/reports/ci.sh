@@ -123,6 +123,9 @@ check "and nothing else is said" [ "$(wc -l <"$work/err") $(wc -l <"$work/out")"
 check "the summary is there" grep -q '^\*\*Verdict: inconclusive' "$work/summary"
 GITHUB_STEP_SUMMARY=$work "$KCHAOS" analyse -q "$work/run" >"$work/out" 2>"$work/err"
 check "a summary that cannot be written is a warning" [ "$? $(grep -c 'kchaos: warning: cannot write' "$work/err")" = "4 1" ]
+unpack design-outbox "$work/warned"
+GITHUB_ACTIONS=true "$KCHAOS" analyse -q "$work/warned" >"$work/out" 2>"$work/err"
+check "the warning of a pass is annotated" grep -q '^::warning title=api::.*sent again' "$work/err"
 
 # Two runs of one phase that waits for a condition: it came after one second, and after five.
 waited() {

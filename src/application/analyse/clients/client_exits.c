@@ -75,12 +75,14 @@ static bool exit_is_from_outside(const struct exit_case *x)
 	return x->exit->from_outside;
 }
 
-/* The process ended at an error that no retry can fix, and Docker started it again. That is a way to lose nothing. */
+/* The process ended at an error that no retry can fix, such as a fatal one of its client, and Docker started it again.
+ * That is a way to lose nothing. */
 static bool exit_is_restart_after_refusal(const struct exit_case *x)
 {
 	return x->exit->started_ns != NEVER &&
-	       exit_is_during(x->f, x->exit,
-			      ACTION_FAILS_DATABASE | ACTION_REFUSES_WRITES);
+	       (log_line_ends_client(x->exit->cause) ||
+		exit_is_during(x->f, x->exit,
+			       ACTION_FAILS_DATABASE | ACTION_REFUSES_WRITES));
 }
 
 /* The log mentions Kafka, but the database was failing. A client may wrap that error, as in KafkaJSNonRetriableError. */

@@ -5,6 +5,9 @@
 #include "base/str.h"
 
 #include "runner/advice/advice.h"
+#include "runner/analyse/subjects/acceptance.h"
+#include "runner/analyse/subjects/data_entries.h"
+#include "runner/analyse/subjects/subject.h"
 #include "runner/report/render/escape.h"
 #include "runner/report/sections/sentences.h"
 
@@ -213,6 +216,26 @@ static void annotations_add_results(struct annotations *all, const struct loaded
 	}
 }
 
+/* What the sentence of a pass counts as warnings. */
+static void annotations_add_warnings(struct annotations *all, const struct findings *f)
+{
+	for (struct subject s = {};
+	     subject_of_capture(f).application && subject_next_client(f, &s);)
+		for (size_t i = 0; i < s.client->n_problems; i++)
+			if (!problem_acceptance(f, s.client, &s.client->problems[i]))
+				annotations_add(all, "warning", (struct file_line){},
+						s.client->name.en,
+						s.client->problems[i].text.en);
+	for (enum entry_kind kind = 0; entry_kind_weight(kind) <= ENTRY_WARNING; kind++) {
+		struct entry_sum sum = entry_sum_of(f, kind);
+
+		if (sum.worst)
+			annotations_add(all, "warning", (struct file_line){},
+					entry_kind_name(kind),
+					entry_sum_sentence(&sum).en);
+	}
+}
+
 void github_annotations(const struct loaded_run *t, struct strbuf *out)
 {
 	const struct run_header *h = &t->run.header;
@@ -223,6 +246,8 @@ void github_annotations(const struct loaded_run *t, struct strbuf *out)
 	annotations_add_results(&all, t, VERDICT_FAIL);
 	if (t->v.overall != VERDICT_FAIL || !run_has_begun(t))
 		annotations_add_results(&all, t, VERDICT_INCONCLUSIVE);
+	if (t->v.overall == VERDICT_PASS)
+		annotations_add_warnings(&all, &t->f);
 	if (t->v.len == 0)
 		annotations_add(&all, "error", (struct file_line){}, h->plan.name,
 				t->v.sentence.en);

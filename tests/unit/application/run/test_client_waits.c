@@ -97,7 +97,13 @@ TEST(a_group_with_a_backlog_has_to_commit)
 	traffic.n_clients = 0;
 	assert_missing(AT(19), &w, "group api has not committed");
 	group.committed.total = position.offset = 12;
-	assert_missing(AT(21), &w, "");
+	assert_missing(AT(21), &w, "group api has a backlog");
+	assert_missing(AT(24), &w, ""); /* it has stopped, which the analysis judges */
+	partition.end = 50;
+	group.committed.total = position.offset = 29;
+	assert_missing(AT(25), &w, "group api has a backlog");
+	group.committed.total = position.offset = 30;
+	assert_missing(AT(26), &w, "");
 }
 
 LOOP_TEST(a_writer_of_the_start_is_not_awaited_after_a_restart, 2)
