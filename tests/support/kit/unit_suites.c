@@ -17,7 +17,7 @@ static size_t n_registered;
 
 void unit_add(const struct unit_entry *entry)
 {
-	registered = xrealloc(registered, n_registered + 1, sizeof(*registered));
+	registered = mem_grow(registered, n_registered, sizeof(*registered));
 	registered[n_registered++] = *entry;
 }
 
@@ -61,7 +61,7 @@ static struct unit_suite *suite_of(struct unit_suites *all, const struct unit_en
 			return &all->items[i - 1];
 		}
 	}
-	all->items = xrealloc(all->items, all->n + 1, sizeof(*all->items));
+	all->items = mem_grow(all->items, all->n, sizeof(*all->items));
 	all->items[all->n] = (struct unit_suite){.name = name};
 	return &all->items[all->n++];
 }
@@ -74,7 +74,7 @@ static void add_test(struct unit_suites *all, const struct unit_entry *test)
 		strbuf_addf(&all->mistakes, "%s:%d: the loop of %s is empty\n",
 			    test->test.file, test->test.line, test->test.name);
 	s->is_long |= test->settings.is_long;
-	s->tests = xrealloc(s->tests, s->n_tests + 1, sizeof(*s->tests));
+	s->tests = mem_grow(s->tests, s->n_tests, sizeof(*s->tests));
 	s->tests[s->n_tests++] = *test;
 }
 
