@@ -153,12 +153,13 @@ LOOP_TEST(a_group_that_gets_nothing_is_named_by_the_warm_up, ARRAY_LEN(refused_j
 
 	bench_producer(&bench, "w", PER_S);
 	bench_consumer(&bench, "r")->group = xstrdup("g");
-	rd_kafka_mock_push_request_errors(bench.mock.cluster, 11 /* JoinGroup */, 3,
-					  error, error, error);
+	for (int i = 0; i < 30; i++)
+		rd_kafka_mock_push_request_errors(bench.mock.cluster, 11 /* JoinGroup */,
+						  1, error);
 	bench_start(&bench);
+	/* The time is for the producer, which would be named first. */
 	ck_assert_int_eq(
-		load_warm(bench.load, clock_now(&bench.clock) + 1500 * NS_PER_MS, &e),
-		-1);
+		load_warm(bench.load, clock_now(&bench.clock) + 5 * NS_PER_S, &e), -1);
 	ck_assert_msg(strstr(e.msg, refused_joins[_i].words) != NULL, "%s", e.msg);
 }
 
