@@ -219,7 +219,7 @@ static void annotations_add_results(struct annotations *all, const struct loaded
 /* What the sentence of a pass counts as warnings. */
 static void annotations_add_warnings(struct annotations *all, const struct findings *f)
 {
-	for (struct subject s = {};
+	for (struct subject s = {0};
 	     subject_of_capture(f).application && subject_next_client(f, &s);)
 		for (size_t i = 0; i < s.client->n_problems; i++)
 			if (!problem_acceptance(f, s.client, &s.client->problems[i]))
