@@ -219,19 +219,20 @@ static void annotations_add_results(struct annotations *all, const struct loaded
 /* What the sentence of a pass counts as warnings. */
 static void annotations_add_warnings(struct annotations *all, const struct findings *f)
 {
-	for (struct subject s = {0};
+	const struct file_line nowhere = {};
+
+	for (struct subject s = {};
 	     subject_of_capture(f).application && subject_next_client(f, &s);)
 		for (size_t i = 0; i < s.client->n_problems; i++)
 			if (!problem_acceptance(f, s.client, &s.client->problems[i]))
-				annotations_add(all, "warning", (struct file_line){},
+				annotations_add(all, "warning", nowhere,
 						s.client->name.en,
 						s.client->problems[i].text.en);
 	for (enum entry_kind kind = 0; entry_kind_weight(kind) <= ENTRY_WARNING; kind++) {
 		struct entry_sum sum = entry_sum_of(f, kind);
 
 		if (sum.worst)
-			annotations_add(all, "warning", (struct file_line){},
-					entry_kind_name(kind),
+			annotations_add(all, "warning", nowhere, entry_kind_name(kind),
 					entry_sum_sentence(&sum).en);
 	}
 }
