@@ -69,6 +69,8 @@ void github_fit_summary(const char *summary, size_t most, struct strbuf *out)
 
 enum { ANNOTATIONS_MOST = 9 };
 
+static const struct file_line nowhere;
+
 /* A line end would end the command; in a property a colon or comma would end it as well. */
 static void github_append_escaped(struct strbuf *out, const char *text, bool property)
 {
@@ -121,7 +123,7 @@ static void annotations_end(const struct annotations *all, const char *kind,
 	SCOPED(text_free)
 	char *more = xasprintf("and %zu more", all->len - ANNOTATIONS_MOST);
 
-	github_append_command(all->out, kind, (struct file_line){}, title, more);
+	github_append_command(all->out, kind, nowhere, title, more);
 }
 
 /* Either of two lines that disagree may be the one that a pull request has changed. */
@@ -219,8 +221,6 @@ static void annotations_add_results(struct annotations *all, const struct loaded
 /* What the sentence of a pass counts as warnings. */
 static void annotations_add_warnings(struct annotations *all, const struct findings *f)
 {
-	const struct file_line nowhere = {};
-
 	for (struct subject s = {};
 	     subject_of_capture(f).application && subject_next_client(f, &s);)
 		for (size_t i = 0; i < s.client->n_problems; i++)
@@ -250,8 +250,7 @@ void github_annotations(const struct loaded_run *t, struct strbuf *out)
 	if (t->v.overall == VERDICT_PASS)
 		annotations_add_warnings(&all, &t->f);
 	if (t->v.len == 0)
-		annotations_add(&all, "error", (struct file_line){}, h->plan.name,
-				t->v.sentence.en);
+		annotations_add(&all, "error", nowhere, h->plan.name, t->v.sentence.en);
 	annotations_end(&all, kind, h->plan.name);
 }
 
