@@ -11,6 +11,8 @@ from collections import Counter
 from collections.abc import Callable
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
 
 from parts import BUILD, TOP, Part
 
@@ -69,11 +71,25 @@ def count_unit(lines: list[str]) -> Counter[str]:
     return Counter(passed=int(totals[-1][0]), failed=int(totals[-1][1])) if totals else Counter()
 
 
+def cpu_ticks() -> tuple[int, int]:
+    """The idle ones so far, and all."""
+    ticks = [int(word) for word in Path("/proc/stat").read_text(encoding="ascii").split()[1:9]]
+    return ticks[3] + ticks[4], sum(ticks)
+
+
+@cache
+def replay_priority() -> list[str]:
+    """Replays judge no times, so they take the CPU time that the other parts leave. Busy programs would leave none."""
+    idle, total = cpu_ticks()
+    time.sleep(0.3)
+    idle_now, total_now = cpu_ticks()
+    return ["nice", "-n", "5"] if 4 * (idle_now - idle) < total_now - total else ["chrt", "--idle", "0"]
+
+
 def command_of(part: Part) -> list[str]:
-    """Replays judge no times, so they take only the CPU time that the other parts leave."""
     if not part.script:
         return [str(BUILD / "unit")]
-    return ["chrt", "--idle", "0", part.script] if part.group == "replay" else [part.script]
+    return [*replay_priority(), part.script] if part.group == "replay" else [part.script]
 
 
 def execute(part: Part) -> tuple[int | None, list[str]]:
@@ -177,6 +193,8 @@ def run_stages(stages: Stages, chosen: list[Part]) -> None:
     here = [part for part in chosen if part not in of("unit", "replay", "hosts")]
     short = [part for part in here if part.target == "test"]
     slow = [part for part in here if part not in short]
+    if of("replay"):
+        replay_priority()  # before any part uses a CPU
     replays = stages.begin(of("replay"), LANES + 1)
     stages.run("unit tests and small clusters", [*of("unit"), *(part for part in short if not part.is_alone)], LANES + 1)
     if TAKES_ALL_KEPT:  # their reports keep the disk busy for minutes
