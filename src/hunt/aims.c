@@ -403,9 +403,9 @@ static void finder_add_own_action(struct aim_finder *x, const struct ynode *item
 	size_t at = x->out->len;
 	int64_t for_ns = 0;
 
-	if (at == AIMS_MAX ||
-	    !(action_traits(kind) & (ACTION_RESTARTS_APPLICATION | ACTION_DEPLOYS |
-				     ACTION_FAILS_DATABASE | ACTION_REFUSES_WRITES)))
+	if (at == AIMS_MAX || !(action_traits(kind) &
+				(ACTION_RESTARTS_APPLICATION | ACTION_PAUSES_APPLICATION |
+				 ACTION_FAILS_DATABASE | ACTION_REFUSES_WRITES)))
 		return;
 	yaml_add_node(&text, item);
 	if (length)

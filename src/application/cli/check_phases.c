@@ -112,6 +112,15 @@ static const char check_refused_writes[] =
 	"    until: {clients: served, timeout: 52s}\n"
 	"\n";
 
+static const char check_sessions_expire[] =
+	"  # The readers wake up outside their groups, so their next commit is refused.\n"
+	"  - name: sessions expire\n"
+	"    optional: true\n"
+	"    do:\n"
+	"      - expire-sessions\n"
+	"    until: {clients: served, timeout: 62s}\n"
+	"\n";
+
 static const char check_kill_in_backlog[] =
 	"  # Workers overtake each other now, and what one has committed over is lost.\n"
 	"  - name: killed in a backlog\n"
@@ -288,6 +297,8 @@ void check_add_phases(const struct check_request *r, struct strbuf *out)
 	if (!text_list_has(&r->skipped, "refused-writes"))
 		strbuf_addstr(out, check_refused_writes);
 	check_add_databases(&databases, out);
+	if (!text_list_has(&r->skipped, "sessions"))
+		strbuf_addstr(out, check_sessions_expire);
 	if (restarts && (check_follows_reader(r) || r->invariants.len))
 		check_add_kill(r, &databases, out);
 	if (restarts && (r->arrives.len || check_finds_path(r) || r->invariants.len)) {

@@ -258,11 +258,11 @@ static int check_read_options(struct check *c, struct err *e)
 	cli_split_list(cli, OPTION_SKIP, &r->skipped);
 	for (size_t i = 0; i < r->skipped.len; i++)
 		if (!word_list_has(
-			    "refused-writes database restart deployment second-instance replay poison",
+			    "refused-writes database sessions restart deployment second-instance replay poison",
 			    r->skipped.items[i]))
 			return err_set(
 				e, CODE_OPTION_VALUE,
-				"option '--skip' takes refused-writes, database, restart, deployment, second-instance, replay and poison, not '%.100s'",
+				"option '--skip' takes refused-writes, database, sessions, restart, deployment, second-instance, replay and poison, not '%.100s'",
 				r->skipped.items[i]);
 	for (size_t i = 0; i < cli->headers.len; i++)
 		if (check_read_header(c, cli->headers.items[i], e) < 0)

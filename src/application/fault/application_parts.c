@@ -199,22 +199,21 @@ struct text_list application_groups(const struct plan *plan,
 	return groups;
 }
 
-void application_evict(const struct action_ctx *ctx, const struct application_parts *p,
-		       struct strbuf *text)
+void application_evict_from(const struct action_ctx *ctx,
+			    const struct application_parts *p,
+			    const struct text_list *names, struct strbuf *text)
 {
 	SCOPED(live_traffic_release) struct live_traffic t = action_copy_traffic(ctx);
-	SCOPED(text_list_release)
-	struct text_list names = application_groups(ctx->plan, p, &t);
-	struct group_eviction *groups = xcalloc(names.len + 1, sizeof(*groups));
+	struct group_eviction *groups = xcalloc(names->len + 1, sizeof(*groups));
 	SCOPED(ids_release) struct ids brokers = application_running_brokers(ctx);
 
-	for (size_t i = 0; i < names.len; i++) {
-		groups[i].group = names.items[i];
-		groups[i].client_ids = application_dead_ids(p, &t, names.items[i]);
+	for (size_t i = 0; i < names->len; i++) {
+		groups[i].group = names->items[i];
+		groups[i].client_ids = application_dead_ids(p, &t, names->items[i]);
 	}
-	admin_evict_members(ctx->cluster, &brokers, groups, names.len, EVICT_NS);
-	for (size_t i = 0; i < names.len; i++) {
-		SCOPED(text_free) char *name = watched_shown_name(names.items[i]);
+	admin_evict_members(ctx->cluster, &brokers, groups, names->len, EVICT_NS);
+	for (size_t i = 0; i < names->len; i++) {
+		SCOPED(text_free) char *name = watched_shown_name(names->items[i]);
 
 		strbuf_addf(text, "; group %s: %zu member%s removed%s", name,
 			    groups[i].removed, groups[i].removed == 1 ? "" : "s",
@@ -222,6 +221,16 @@ void application_evict(const struct action_ctx *ctx, const struct application_pa
 		text_list_release(&groups[i].client_ids);
 	}
 	free(groups);
+}
+
+void application_evict(const struct action_ctx *ctx, const struct application_parts *p,
+		       struct strbuf *text)
+{
+	SCOPED(live_traffic_release) struct live_traffic t = action_copy_traffic(ctx);
+	SCOPED(text_list_release)
+	struct text_list groups = application_groups(ctx->plan, p, &t);
+
+	application_evict_from(ctx, p, &groups, text);
 }
 
 /* ---- the steps; one that fails does not keep the others from running ---- */

@@ -50,7 +50,10 @@ struct ids application_running_brokers(const struct action_ctx *ctx);
 /* Runs an inner action with one key. */
 int application_step(struct chain *s, const char *kind, const char *key,
 		     const char *value, struct err *e);
-/* Removes their members from their groups. */
+/* Removes their members from these groups, or from all of theirs. */
+void application_evict_from(const struct action_ctx *ctx,
+			    const struct application_parts *p,
+			    const struct text_list *names, struct strbuf *text);
 void application_evict(const struct action_ctx *ctx, const struct application_parts *p,
 		       struct strbuf *text);
 int application_start(struct chain *s, const struct application_parts *p, struct err *e);

@@ -109,6 +109,16 @@ int reading_parts_find(struct action_ctx *ctx, const struct action_plan *a,
 				 "no running service or program has committed an offset");
 }
 
+int reading_parts_fit(const struct plan *plan, const struct action_plan *a, struct err *e)
+{
+	if (plan->capture && plan->watch.all_groups)
+		return 0;
+	return err_set(
+		e, CODE_ACTION_VALUE,
+		"'%s' needs 'capture: true' and 'watch: all', which find the application's groups",
+		a->kind);
+}
+
 void reading_parts_release(struct reading_parts *all)
 {
 	for (size_t i = 0; i < all->len; i++)

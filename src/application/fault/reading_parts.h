@@ -37,6 +37,9 @@ struct reading_parts {
 	struct view view;
 };
 
+/* For action_row.fits: can they be found in a run of this plan? */
+int reading_parts_fit(const struct plan *plan, const struct action_plan *a,
+		      struct err *e);
 /* Fails if there is none. */
 int reading_parts_find(struct action_ctx *ctx, const struct action_plan *a,
 		       struct reading_parts *out, struct err *e);

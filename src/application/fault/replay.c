@@ -235,16 +235,6 @@ static int replay_action(struct action_ctx *ctx, const struct action_plan *a,
 
 /* ---- checks ---- */
 
-static int replay_fits(const struct plan *plan, UNUSED const struct action_plan *a,
-		       struct err *e)
-{
-	if (plan->capture && plan->watch.all_groups)
-		return 0;
-	return err_set(
-		e, CODE_ACTION_VALUE,
-		"'replay' needs 'capture: true' and 'watch: all', which find the application's groups");
-}
-
 /* A reader that is not idempotent damages its data for good. */
 static int replay_possible(struct action_ctx *ctx, const struct action_plan *a,
 			   struct err *e)
@@ -295,7 +285,7 @@ static const struct action_row replay_row = {
 	.needs = "a capture, and `watch: all`",
 	.proven = "the readers have committed the records again",
 	.undone = "services are started again",
-	.fits = replay_fits,
+	.fits = reading_parts_fit,
 	.bounds = replay_bounds,
 	.possible = replay_possible,
 	.has_subject = replay_has_subject,

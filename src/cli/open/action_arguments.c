@@ -12,7 +12,8 @@ enum { FINDS_TOPICS_IN_RUNS = ACTION_POISONS | ACTION_REFUSES_WRITES };
 static bool action_needs_run(const struct action_row *row)
 {
 	return field_find(row->type.fields, "workload") ||
-	       (row->type.traits & ACTION_RESTARTS_APPLICATION);
+	       (row->type.traits &
+		(ACTION_RESTARTS_APPLICATION | ACTION_PAUSES_APPLICATION));
 }
 
 char *action_arguments_names(const char *separator)

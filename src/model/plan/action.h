@@ -65,6 +65,8 @@ enum action_trait {
 	ACTION_DEPLOYS = 1 << 27,
 	/* It delivers records again, while the requests pause. */
 	ACTION_REPLAYS = 1 << 28,
+	/* Its inner actions freeze the application's readers, and resume them. */
+	ACTION_PAUSES_APPLICATION = 1 << 29,
 };
 
 struct action_type {

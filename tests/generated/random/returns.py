@@ -13,7 +13,7 @@ from spans import FOREVER, SECOND, Spans, between, union
 
 # A client that is silent for so long has not come back. A shorter silence than a moment is none.
 PATIENCE, MOMENT = 50 * SECOND, 5 * SECOND
-CLIENT_ACTIONS = ("restart-application", "deploy", "stop-client", "kill-client", "pause-client")
+CLIENT_ACTIONS = ("restart-application", "deploy", "expire-sessions", "stop-client", "kill-client", "pause-client")
 
 
 class Returns:

@@ -415,32 +415,43 @@ static struct span outage_first_part(const struct findings *f,
 			     ns_min(s.to_ns, client_next_touched_ns(f, c, s.from_ns))};
 }
 
-/* The parts of an outage that never ended: after the last restart, and after a later pause. `x` has the first part. */
-static void client_judge_last_parts(struct application_client *c, struct absence_case x)
+/* The part after the one that `x` has: from when kchaos let the process run again until it touched it next. */
+static struct span outage_next_part(const struct absence_case *x)
 {
-	const int64_t restarted_ns = client_restarted_ns(x.f, c),
-		      first_end_ns = x.span.to_ns;
-	const struct span down = client_last_downtime(x.f, c, x.f->end_ns);
+	const struct span down = client_last_downtime(x->f, x->c,
+						      x->span.to_ns + RESTART_STEPS_NS);
+	const int64_t from_ns = ns_max(down.to_ns, x->span.to_ns);
 
-	if (restarted_ns != NEVER && restarted_ns >= first_end_ns) {
-		x.follows_restart = true;
-		x.span = (struct span){
-			restarted_ns,
-			client_next_touched_ns(x.f, c, restarted_ns + RESTART_STEPS_NS)};
-		client_judge_absence(c, x);
-	}
-	if (down.to_ns >= x.f->end_ns) {
-		if (x.group) /* It has no other member that could have come back. */
-			client_set_doubt(c, say_not_seen(&x));
-	} else if (down.from_ns > restarted_ns && down.to_ns > first_end_ns) {
-		x.span = (struct span){down.to_ns,
-				       client_next_touched_ns(x.f, c, down.to_ns)};
+	return (struct span){
+		from_ns, client_next_touched_ns(x->f, x->c, from_ns + RESTART_STEPS_NS)};
+}
+
+/* Those that the client did not end by itself. `x` has the first part. */
+static void client_judge_later_parts(struct application_client *c, struct absence_case x,
+				     const struct outage *o)
+{
+	const int64_t end_ns = o->open ? x.f->end_ns
+				       : ns_min(outage_sure(o).to_ns, x.f->end_ns);
+
+	while (x.span.to_ns < end_ns) {
+		x.span = outage_next_part(&x);
+		if (x.span.from_ns >= x.f->end_ns) {
+			if (o->open &&
+			    x.group) /* It has no other member that could have come back. */
+				client_set_doubt(c, say_not_seen(&x));
+			return;
+		}
+		if (!o->open && x.span.to_ns >= end_ns)
+			return;
+		x.follows_restart = client_restarted_ns(x.f, c) != NEVER &&
+				    client_restarted_ns(x.f, c) <=
+					    x.span.from_ns + RESTART_STEPS_NS;
 		client_note_still(c, x.span);
 		client_judge_absence(c, x);
 	}
 }
 
-/* A restart by kchaos ends an outage, but proves nothing: the parts before and after it are judged apart. */
+/* A restart by kchaos ends an outage, but proves nothing: the parts between its actions are judged apart. */
 void client_judge_outage(const struct findings *f, struct application_client *c,
 			 const struct outage *o, const struct watch_finding *group)
 {
@@ -465,6 +476,5 @@ void client_judge_outage(const struct findings *f, struct application_client *c,
 						 (struct span){restarted_ns, f->end_ns}));
 	if (o->open || is_cut)
 		client_judge_absence(c, x);
-	if (o->open)
-		client_judge_last_parts(c, x);
+	client_judge_later_parts(c, x, o);
 }
