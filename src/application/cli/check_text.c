@@ -274,9 +274,6 @@ static int check_add_path(const struct check_request *r, struct strbuf *out,
 {
 	if (r->id_from)
 		check_add_value(out, "    id_from: ", r->id_from, "\n");
-	strbuf_addstr(
-		out,
-		"    drain_quiet: 12s   # at the end, a missing id is lost after this time without progress\n");
 	strbuf_addstr(out, r->dead_letters.len ? "    dead_letters:\n" : "");
 	for (size_t i = 0; i < r->dead_letters.len; i++)
 		if (check_add_stage(r, "dead-letters", r->dead_letters.items[i], out, e) <
