@@ -39,6 +39,7 @@ bool client_was_refused(const struct captured_client *c);
 uint64_t arrival_lost(const struct findings *f, const struct arrival_finding *a,
 		      bool behind_topic);
 
+bool stage_is_written_by_kchaos(const struct workload_plan *w, size_t stage);
 /* Why the order of its requests was not judged; MSG_COUNT: it was. */
 enum msg_id arrival_order_obstacle(const struct findings *f,
 				   const struct arrival_finding *a);

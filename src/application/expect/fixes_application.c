@@ -388,6 +388,7 @@ static const struct fix_row application_fix_rows[] = {
 	{"keep-order", PROBLEM(OUT_OF_ORDER), RANK_USUAL, SAYS(APP_CHANGE_ORDER)},
 	{"inbox", PROBLEM(NOT_IDEMPOTENT), RANK_USUAL, SAYS(APP_CHANGE_INBOX)},
 	{"handle-sigterm", PROBLEM(IGNORES_SIGTERM), RANK_USUAL, SAYS(DEPLOY_FIX_SIGNAL)},
+	{"commit-next-offset", PROBLEM(LOW_COMMIT), RANK_USUAL, SAYS(APP_CHANGE_NEXT_OFFSET)},
 	{"set-aside", PROBLEM(POISON), RANK_USUAL, .unless = {if_task_failed}, .say = say_set_aside},
 	{"upsert", PROBLEM(REPROCESSED), RANK_USUAL, SAYS(APP_CHANGE_UPSERT)},
 };

@@ -17,7 +17,7 @@ struct advised_problem {
 
 static const struct json_row client_problem_rows[] = {
 	{"kind", VALUE_AT(struct advised_problem, kind),
-	 "crash, exit, never-back, one-bootstrap, unchecked-send, acks-1 (also acks=0), lost-with-acks-all, no-idempotence, sent-again, early-commit, skipped-after-error, unchecked-write, emptied-store, identical-copies, dual-write, out-of-order, not-idempotent, no-failover, ignores-sigterm, poison or processed-twice"},
+	 "crash, exit, never-back, one-bootstrap, unchecked-send, acks-1 (also acks=0), lost-with-acks-all, no-idempotence, sent-again, early-commit, skipped-after-error, unchecked-write, emptied-store, identical-copies, dual-write, out-of-order, not-idempotent, no-failover, ignores-sigterm, commit-too-low, poison or processed-twice"},
 	{"risk", VALUE_AT(struct advised_problem, problem.is_risk),
 	 "a warning: the client's settings allow it but it did not happen, or it fails no expectation"},
 	{"accepted", VALUE_AT(struct advised_problem, is_accepted), NULL},

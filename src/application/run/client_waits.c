@@ -21,6 +21,8 @@ struct awaited_client {
 	size_t index;
 	/* the first one that it wrote to; NULL: none */
 	char *topic;
+	/* of a reader: those of its groups */
+	struct text_list topics_read;
 	/* It had worked before the first fault; it works all the time, and so is awaited. */
 	bool is_early, is_regular;
 	/* when it was first seen at its work, and when it last did it; 0: never */
@@ -131,6 +133,22 @@ static void client_waits_note_rare_commits(struct client_waits *c,
 		text_list_remove(&c->unawaited_groups, l->groups.items[i]);
 }
 
+static void client_waits_note_input(struct client_waits *c, const struct live_client *l,
+				    size_t index, const struct watched *w)
+{
+	for (struct awaited_client *a = c->at; a < c->at + c->len; a++)
+		for (size_t i = 0;
+		     a->work == AWAITED_FETCH && a->index == index && i < l->groups.len;
+		     i++) {
+			const struct watched_group *g = watched_group(w,
+								      l->groups.items[i]);
+
+			for (size_t k = 0; g && k < g->n_positions; k++)
+				text_list_add_once(&a->topics_read,
+						   w->topics[g->positions[k].topic].name);
+		}
+}
+
 void client_waits_update(struct client_waits *c, const struct live_traffic *t,
 			 const struct watched *w, int64_t now_ns)
 {
@@ -146,6 +164,7 @@ void client_waits_update(struct client_waits *c, const struct live_traffic *t,
 			client_waits_note_rare_commits(c, &t->clients[i]);
 		client_waits_note(c, &t->clients[i], i, AWAITED_WRITE);
 		client_waits_note(c, &t->clients[i], i, AWAITED_FETCH);
+		client_waits_note_input(c, &t->clients[i], i, w);
 	}
 	for (size_t i = 0; w && i < w->n_groups; i++) {
 		const struct watched_group *g = &w->groups[i];
@@ -205,6 +224,27 @@ static bool awaited_has_ended(const struct client_waits *c,
 	return has_reader;
 }
 
+/* Its process reads what others write, and all of those have ended or were given up. */
+static bool awaited_has_no_input(const struct client_waits *c,
+				 const struct awaited_client *a)
+{
+	bool has_source = false;
+
+	for (const struct awaited_client *reader = c->at; reader < c->at + c->len;
+	     reader++)
+		for (const struct awaited_client *source = c->at; source < c->at + c->len;
+		     source++) {
+			if (strcmp(reader->origin, a->origin) != 0 || !source->topic ||
+			    strcmp(source->origin, a->origin) == 0 ||
+			    !text_list_has(&reader->topics_read, source->topic))
+				continue;
+			if (!source->outlasted_ns && !awaited_has_ended(c, source))
+				return false;
+			has_source = true;
+		}
+	return has_source;
+}
+
 static bool awaited_is_missing(const struct client_waits *c,
 			       const struct awaited_client *a)
 {
@@ -215,7 +255,8 @@ static bool awaited_is_missing(const struct client_waits *c,
 		return !a->is_caught_up &&
 		       !text_list_has(&c->unawaited_groups, a->origin);
 	return (a->is_regular || (a->last_ns && !c->first_fault_ns)) &&
-	       !awaited_was_replaced(c, a);
+	       !awaited_was_replaced(c, a) &&
+	       !(a->work == AWAITED_WRITE && awaited_has_no_input(c, a));
 }
 
 /* The next fault is to meet it without that backlog. It is no reason for the wait to time out. */
@@ -301,6 +342,7 @@ void client_waits_release(struct client_waits *c)
 	for (size_t i = 0; i < c->len; i++) {
 		free(c->at[i].origin);
 		free(c->at[i].topic);
+		text_list_release(&c->at[i].topics_read);
 	}
 	free(c->at);
 	text_list_release(&c->ended);

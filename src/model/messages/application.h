@@ -123,6 +123,12 @@
 	X(SEEN_STORE_FAILED, "it accepted them while its store was failing", "он принял их во время отказа своего хранилища") \
 	X(SEEN_READER_ENDED, "its group had committed them, without a result, when it ended", "его группа зафиксировала их без результата, и он завершился") \
 	X(SEEN_WORK_FAILED, "its group committed them while its work was made to fail", "его группа зафиксировала их, пока обработка была невозможна") \
+	X(SEEN_LOW_COMMIT, "its commits are one too low, so each restart and rebalance repeats a record of each partition", \
+	  "он фиксирует смещение на единицу меньше нужного, поэтому каждый перезапуск и ребалансировка повторяют по записи из каждой партиции") \
+	X(SEEN_FOR_SOME, "{0} ({1} of them)", "{0} (из них {1})") \
+	X(APP_LOW_COMMIT, "commit one too low: {0} commits the offset of the last record that it has read, and gets that record again", \
+	  "смещение на единицу меньше нужного: {0} фиксирует смещение последней прочитанной записи и получает её снова") \
+	X(APP_CHANGE_NEXT_OFFSET, "commit the offset of the next record: offset + 1", "фиксируйте смещение следующей записи: offset + 1") \
 	X(SEEN_NO_ACKS, "it asked for no acknowledgement, and went on sending", "он не запрашивал подтверждений и продолжал отправку") \
 	X(SEEN_LONE_LEADER, "a leader had acknowledged them alone, and then failed", "их подтвердил только лидер, который затем отказал") \
 	X(SEEN_REPEATED, "it sent the same records again, and Kafka stored both copies", "он отправил те же записи снова, и Kafka сохранила обе копии") \
@@ -275,8 +281,8 @@
 	  "сделайте обработку повторяемой, например уникальным ключом по идентификатору") \
 	X(APP_CHANGE_CATCH, "handle the error and try again: {0}", "обработайте ошибку и повторите попытку: {0}") \
 	X(APP_CHANGE_CATCH_ANY, "handle errors of Kafka and try again", "обрабатывайте ошибки Kafka и повторяйте попытку") \
-	X(APP_CHANGE_REPLACE_CLIENT, "create a new client after a fatal error, and send its unconfirmed records again, which may duplicate them", \
-	  "после фатальной ошибки создайте нового клиента и отправьте неподтверждённые записи заново; возможны дубликаты") \
+	X(APP_CHANGE_REPLACE_CLIENT, "after a fatal error, report the unconfirmed records as failed, and restart the process or create a new client", \
+	  "после фатальной ошибки сообщите о неудаче неподтверждённых записей и перезапустите процесс или создайте нового клиента") \
 	X(APP_CHANGE_BOOTSTRAP, "list several brokers in {0}", "перечислите несколько брокеров в {0}") \
 	X(APP_CHANGE_GO_ON, "keep the loop running after an error, or exit so that it is restarted: {0}", \
 	  "продолжайте цикл после ошибки или завершайте процесс, чтобы его перезапустили: {0}") \

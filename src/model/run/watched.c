@@ -9,6 +9,10 @@
 /* Several queries. */
 #define LEVEL_NS NS_PER_S
 
+/* Ends and commits are asked for one after the other, so a few commits seem one offset higher than they are. */
+constexpr int64_t SHORT_COMMITS_LEAST = 8;
+constexpr int64_t SHORT_COMMITS_PER_LEVEL_ONE = 4;
+
 /* Larger offsets are ignored, so that sums do not overflow. */
 #define OFFSET_MOST (INT64_C(1) << 48)
 
@@ -116,8 +120,9 @@ size_t watched_position_index(const struct watched_group *g, size_t topic,
 	return i;
 }
 
-static void watched_apply_commit(struct watched_group *g, size_t topic,
-				 const struct partition_offset *o, int64_t at_ns)
+static void watched_apply_commit(const struct watched *w, struct watched_group *g,
+				 size_t topic, const struct partition_offset *o,
+				 int64_t at_ns)
 {
 	size_t i = watched_position_index(g, topic, o->partition);
 	struct group_position *p;
@@ -136,6 +141,12 @@ static void watched_apply_commit(struct watched_group *g, size_t topic,
 	if (p->offset >= 0) {
 		recent_add(&g->committed, at_ns, o->offset - p->offset);
 		p->is_read = true;
+	}
+	if (p->is_committed && o->offset > p->offset) {
+		const int64_t behind = watched_end(w, topic, o->partition) - o->offset;
+
+		g->level_commits += behind <= 0;
+		g->short_commits += behind == 1;
 	}
 	p->offset = o->offset;
 	p->is_committed = true;
@@ -180,7 +191,7 @@ static void watched_apply_offsets(struct watched *w, const struct event *ev)
 		if (!watched_offset_is_valid(o))
 			continue;
 		if (g)
-			watched_apply_commit(g, topic, o, ev->at_ns);
+			watched_apply_commit(w, g, topic, o, ev->at_ns);
 		else if (o->offset >= 0)
 			watched_apply_end(&w->topics[topic], o, ev->at_ns);
 	}
@@ -279,15 +290,27 @@ void watched_free(struct watched *w)
 
 /* ---- questions ---- */
 
-int64_t watched_position_lag(const struct group_position *p, const struct watched *then)
+bool watched_commits_too_low(const struct watched_group *g, const struct watched *w)
 {
-	int64_t end = watched_end(then, p->topic, p->partition);
+	if (w->has_transactions || g->short_commits < SHORT_COMMITS_LEAST ||
+	    g->short_commits < SHORT_COMMITS_PER_LEVEL_ONE * g->level_commits)
+		return false;
+	for (size_t i = 0; i < g->n_positions; i++)
+		if (g->positions[i].reaches_end)
+			return false;
+	return true;
+}
 
-	if (!p->is_read || p->offset < 0 || end <= p->offset)
+int64_t watched_position_lag(const struct watched_group *g,
+			     const struct group_position *p, const struct watched *then)
+{
+	const int64_t behind = watched_end(then, p->topic, p->partition) - p->offset;
+
+	if (!p->is_read || p->offset < 0 || behind <= 0)
 		return 0;
-	return then->has_transactions && !p->reaches_end && end - p->offset == 1
-		       ? 0
-		       : end - p->offset;
+	if (then->has_transactions && !p->reaches_end && behind == 1)
+		return 0;
+	return behind - watched_commits_too_low(g, then);
 }
 
 int64_t watched_lag(const struct watched_group *g, const struct watched *then)
@@ -295,7 +318,7 @@ int64_t watched_lag(const struct watched_group *g, const struct watched *then)
 	int64_t lag = 0;
 
 	for (size_t i = 0; i < g->n_positions && lag < OFFSET_MOST; i++)
-		lag += watched_position_lag(&g->positions[i], then);
+		lag += watched_position_lag(g, &g->positions[i], then);
 	return lag;
 }
 

@@ -74,6 +74,8 @@ struct watched_group {
 	struct group_position *positions;
 	size_t n_positions;
 	struct recent_count committed;
+	/* How many of its commits were seen at the end of their partition, and one offset before it. */
+	int64_t level_commits, short_commits;
 };
 
 struct watched {
@@ -108,7 +110,10 @@ int64_t watched_end(const struct watched *w, size_t topic, int32_t partition);
 /* The records that `g` has not committed of those that its partitions had in `then`, which is `w`
  * or an earlier copy of it. */
 int64_t watched_lag(const struct watched_group *g, const struct watched *then);
-int64_t watched_position_lag(const struct group_position *p, const struct watched *then);
+int64_t watched_position_lag(const struct watched_group *g,
+			     const struct group_position *p, const struct watched *then);
+/* Does it commit the offset of its last record instead of the next one? That record is then no lag. */
+bool watched_commits_too_low(const struct watched_group *g, const struct watched *w);
 
 /* With the most records in the last seconds, else in the run. NULL: no record was written, or no
  * group has a member or has committed. */

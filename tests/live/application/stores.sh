@@ -94,6 +94,18 @@ replayed() {
 	check "the replay adds no duplicates" test "$(field "$name" 'r["arrivals"][0]["duplicated"]')" = 0
 }
 
+sessions() {
+	live prepare_stores "$name" 'worker.py billing commit-low letters' 'worker.py shipping hang invoices'
+	live expire_instead "$work/$name-project/databases.yaml"
+	fail_databases
+	check "a reader that hangs after a refused commit fails, although a restart follows" is $rc 1 "$name"
+	check "each has its finding: $(problems False)" test "$(problems False)" = "first:processed-twice second:never-back"
+	check "the hang is dated, and its error quoted" says "since [^;]* in 'sessions expire'.*Log: ERROR the commit failed"
+	check "a commit that is one too low is a cause of its own" test "$(problems True)" = first:commit-too-low
+	check "which explains the duplicates" says 'Seen: its commits are one too low'
+	check "and is no lag" test "$(field "$name" '[g["end_lag"] for g in r["watched"] if g["name"] == "billing"]')" = "[0]"
+}
+
 prepare_tls() {
 	local login='"security.protocol": "SASL_SSL", "sasl.mechanism": "PLAIN", "sasl.username": "alice", "sasl.password": "alice-secret"'
 	prepare_stores "$name" 'api.py careful' 'worker.py billing retry invoices' \
@@ -110,7 +122,7 @@ tls() {
 	check "which names what TLS hides" says 'PASS .*recovered.* had nothing to judge.*not checked: .*TLS traffic'
 }
 
-cases=${CASES:-second-group,branches,unseen-reader,dead-letters,emptied,two-records,tls}
+cases=${CASES:-second-group,branches,unseen-reader,dead-letters,emptied,two-records,sessions,tls}
 for name in ${cases//,/ }; do
 	"${name//-/_}"
 	live check "$name: nothing is left" nothing_left

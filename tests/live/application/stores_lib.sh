@@ -16,3 +16,9 @@ prepare_stores() {
 replay_instead() {
 	sed -i 's/- fail-database: .*/- replay/; s/name: database fails/name: replay/; /- wait: 3s/d; /- heal/d; $a\  - idempotent: all' "$1"
 }
+
+# expire_instead SCENARIO : its database does not fail; the sessions of its readers expire, and then they are restarted.
+expire_instead() {
+	sed -i 's/- fail-database: .*/- expire-sessions/; s/name: database fails/name: sessions expire/; /- wait: 3s/d; /- heal/d; s/timeout: 52s/timeout: 62s/
+		s/name: poison record/name: restart/; s/do: .poison./do: [restart-application: {evict: true}]/; s/^    for: 2s/    until: {clients: served, timeout: 75s}/' "$1"
+}

@@ -98,6 +98,7 @@ OF_PROBLEM: dict[str, tuple[str, Condition]] = {
     "flush-on-sigterm": ("unchecked-send", only_in_deployment),
     "finish-on-sigterm": ("early-commit processed-twice", only_in_deployment),
     "handle-sigterm": ("ignores-sigterm", lambda run, c, p: run.did("deploy")),
+    "commit-next-offset": ("commit-too-low", always),
     "commit-after-work": ("early-commit", always),
     "retry-work": ("skipped-after-error", always),
     "await-dead-letter": ("skipped-after-error", lambda run, c, p: any(ids["set_aside"] for ids in run.results["arrivals"])),

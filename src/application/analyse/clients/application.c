@@ -6,6 +6,7 @@
 #include "model/run/client_habits.h"
 #include "model/run/watched.h"
 #include "runner/analyse/findings/phase_name.h"
+#include "runner/analyse/programs/stalls.h"
 #include "runner/analyse/subjects/acceptance.h"
 
 enum comeback captured_client_comeback(const struct findings *f,
@@ -243,6 +244,24 @@ static void application_add_left_out(const struct findings *f, struct applicatio
 		application_add_unseen(a, MESSAGE(APP_UNSEEN_IGNORED, ignored));
 }
 
+/* A warning for the first member of each such group. It harms only a reader that is not idempotent. */
+static void find_low_commits(const struct findings *f, struct application *a)
+{
+	for (size_t i = 0; i < f->n_watches; i++) {
+		const struct watch_finding *g = &f->watches[i];
+
+		for (size_t k = 0; g->commits_too_low && k < a->n_clients; k++) {
+			if (!client_is_member(&a->clients[k], g->name))
+				continue;
+			client_add_problem(
+				&a->clients[k], PROBLEM_LOW_COMMIT, 0,
+				MESSAGE(APP_LOW_COMMIT, watch_subject(g->name, true)))
+				->is_risk = true;
+			break;
+		}
+	}
+}
+
 void find_application(struct findings *f, const struct records *records)
 {
 	struct application *a;
@@ -254,6 +273,7 @@ void find_application(struct findings *f, const struct records *records)
 		application_add_captured(f, a, &f->capture->clients[i]);
 	find_connectors(f, a);
 	find_replay_problems(f, a);
+	find_low_commits(f, a);
 	find_record_problems(f, a);
 	find_poisoned_connectors(f, a);
 	find_poisoned_readers(f, a);

@@ -43,11 +43,20 @@ static uint64_t application_explained_losses(const struct application *a, bool o
 	return n;
 }
 
+static bool path_has_writer(const struct workload_plan *w)
+{
+	for (size_t i = 0; i < w->n_arrives; i++)
+		if (w->arrives[i].kind == STAGE_TOPIC &&
+		    !stage_is_written_by_kchaos(w, i))
+			return true;
+	return w->ask != OPERATION_RECORD;
+}
+
 /* Ids count as followed if all stages were observed, and problems explain every loss. `beyond`: past the first topic. */
 static enum msg_id trial_of_ids(const struct findings *f, const struct application *a,
 				bool beyond)
 {
-	enum msg_id why = beyond && f->n_arrivals ? MSG_TRY_MORE_IDS : MSG_TRY_IDS;
+	enum msg_id why = f->n_arrivals ? MSG_TRY_MORE_IDS : MSG_TRY_IDS;
 	uint64_t lost = 0;
 
 	for (size_t i = 0; i < f->n_arrivals; i++) {
@@ -56,7 +65,7 @@ static enum msg_id trial_of_ids(const struct findings *f, const struct applicati
 			&f->run->header.plan.workloads[ids->workload];
 		bool has_topic = path_first_topic(w) != NULL;
 
-		if (beyond ? !path_has_reader(w) : w->ask == OPERATION_RECORD)
+		if (beyond ? !path_has_reader(w) : !path_has_writer(w))
 			continue;
 		if (ids->doubt.en)
 			return MSG_TRY_UNCLEAR;
@@ -185,7 +194,7 @@ static enum msg_id trial_of_dual_write(const struct findings *f,
 {
 	for (size_t i = 0; i < f->n_arrivals; i++)
 		if (f->arrivals[i].is_dual_write_tried)
-			return TRIED;
+			return f->arrivals[i].doubt.en ? MSG_TRY_UNCLEAR : TRIED;
 	return plan_has_assigned_ids(&f->run->header.plan) ? MSG_TRY_OWN_IDS
 							   : MSG_TRY_TWO_PLACES;
 }
@@ -195,8 +204,11 @@ static enum msg_id trial_of_order(const struct findings *f,
 {
 	enum msg_id why = MSG_TRY_IDS;
 
-	for (size_t i = 0; i < f->n_arrivals && why != TRIED; i++)
+	for (size_t i = 0; i < f->n_arrivals && why != TRIED; i++) {
 		why = arrival_order_obstacle(f, &f->arrivals[i]);
+		if (why == TRIED && f->arrivals[i].doubt.en)
+			return MSG_TRY_UNCLEAR;
+	}
 	return why;
 }
 
@@ -271,8 +283,10 @@ static enum msg_id client_trial_of_send(const struct client_trial *t)
 	    (!is_followed && (t->c->comeback == COMEBACK_UNTESTED ||
 			      seen->first_success_ns > t->f->first_fault_ns)))
 		return NOT_ITS;
-	if (!is_followed || !is_refused)
-		return is_followed ? MSG_TRY_NOT_REFUSED : MSG_TRY_IDS;
+	if (!is_followed)
+		return t->f->n_arrivals ? MSG_TRY_MORE_IDS : MSG_TRY_IDS;
+	if (!is_refused)
+		return MSG_TRY_NOT_REFUSED;
 	return client_was_killed_in_hang(t->f, t->c) && !t->a->buffered.en ? TRIED
 									   : MSG_TRY_KILL;
 }

@@ -14,8 +14,9 @@ enum { ACKS_MISSED_LEAST = 3, ACKS_MISSED_SHARE = 10 };
 
 /* The clients that write to a topic, or read it and commit. */
 struct topic_users {
-	/* NULL: none */
+	/* The one that ran at `at_ns`, or else the oldest; NULL: none. */
 	struct application_client *first;
+	int64_t at_ns;
 	bool has_one_origin;
 	/* The capture has all their acknowledgements, and they ask for them. */
 	bool are_acks_seen;
@@ -24,16 +25,29 @@ struct topic_users {
 	uint64_t lost, duplicated, abandoned, rewritten;
 };
 
+static bool client_ran_at(const struct captured_client *s, int64_t at_ns)
+{
+	return s->connections[0].opened_ns <= at_ns && s->last_request_ns >= at_ns;
+}
+
+static bool client_fits_better(const struct captured_client *s,
+			       const struct captured_client *than, int64_t at_ns)
+{
+	if (client_ran_at(s, at_ns) != client_ran_at(than, at_ns))
+		return client_ran_at(s, at_ns);
+	return s->connections[0].opened_ns < than->connections[0].opened_ns;
+}
+
 static void topic_users_add(struct topic_users *u, struct application_client *c,
 			    const char *topic)
 {
 	const struct captured_client *s = c->seen;
 
-	if (!u->first)
+	u->has_one_origin &= !u->first || clients_share_origin(u->first->seen, s);
+	if (!u->first || client_fits_better(s, u->first->seen, u->at_ns))
 		u->first = c;
 	u->acks |= s->acks;
 	u->rewritten += s->rewritten;
-	u->has_one_origin &= clients_share_origin(u->first->seen, s);
 	u->are_acks_seen &= !s->is_partly_seen && !s->records.unverified &&
 			    !(s->acks & USED_ACKS_0);
 	for (size_t i = 0; i < s->n_damages; i++) {
@@ -60,9 +74,11 @@ static bool client_commits(const struct captured_client *s)
 /* `to`: the stage for which they read; NULL: they write. `beside`: only those of its service or program; NULL: all. */
 static struct topic_users topic_users_of(struct application *a, const char *topic,
 					 const struct stage_plan *to,
-					 const struct captured_client *beside)
+					 const struct captured_client *beside,
+					 int64_t at_ns)
 {
-	struct topic_users u = {.has_one_origin = true, .are_acks_seen = true};
+	struct topic_users u = {
+		.at_ns = at_ns, .has_one_origin = true, .are_acks_seen = true};
 
 	for (size_t i = 0; i < a->n_clients; i++) {
 		const struct captured_client *s = a->clients[i].seen;
@@ -126,10 +142,10 @@ static uint64_t hop_lost_to(const struct hop *h, unsigned trait)
 	return n;
 }
 
-/* The first id of the largest loss; a loss by a fault with one of these traits comes first. */
-static struct record_ref hop_lost_example(const struct hop *h, unsigned traits)
+/* A loss by a fault with one of these traits comes first. nullptr: there is none. */
+static const struct arrival_group *hop_largest_loss(const struct hop *h, unsigned traits)
 {
-	const struct arrival_group *best = NULL;
+	const struct arrival_group *best = nullptr;
 	bool best_fits = false;
 
 	for (size_t i = 0; i < h->ids->n_groups; i++) {
@@ -145,8 +161,22 @@ static struct record_ref hop_lost_example(const struct hop *h, unsigned traits)
 		best = g;
 		best_fits = fits;
 	}
-	return best ? record_ref_of(h->ids->workload, best->first_seq)
-		    : (struct record_ref){0};
+	return best;
+}
+
+static struct record_ref hop_lost_example(const struct hop *h, unsigned traits)
+{
+	const struct arrival_group *g = hop_largest_loss(h, traits);
+
+	return g ? record_ref_of(h->ids->workload, g->first_seq) : (struct record_ref){0};
+}
+
+/* NEVER: it has lost nothing. */
+static int64_t hop_loss_ns(const struct hop *h)
+{
+	const struct arrival_group *g = hop_largest_loss(h, 0);
+
+	return g ? g->in_hand.from_ns : NEVER;
 }
 
 static struct client_problem *hop_own(const struct hop *h, struct client_problem *p)
@@ -291,11 +321,11 @@ static uint64_t stage_lost_with_reader(const struct findings *f,
 	uint64_t n = 0;
 
 	for (size_t i = 0; i < ids->n_groups; i++) {
-		const struct damage *d = &ids->groups[i].damage;
+		const struct damage d = ids_in_hand(&ids->groups[i]);
 
-		if (ids->groups[i].stage == s && d->kind == DAMAGE_LOST &&
-		    client_ended_with_ids(f, reader, d))
-			n += d->records;
+		if (ids->groups[i].stage == s && d.kind == DAMAGE_LOST &&
+		    client_ended_with_ids(f, reader, &d))
+			n += d.records;
 	}
 	return n;
 }
@@ -330,7 +360,8 @@ static void hop_judge_readers(const struct hop *h, const struct captured_client 
 			      uint64_t lost)
 {
 	const char *topic = h->w->arrives[h->source].target;
-	struct topic_users u = topic_users_of(h->a, topic, &h->w->arrives[h->to], writer);
+	struct topic_users u = topic_users_of(h->a, topic, &h->w->arrives[h->to], writer,
+					      hop_loss_ns(h));
 	uint64_t doubled = h->ids->stages[stage_parent(h->w, h->to)].duplicated +
 			   h->writers.duplicated;
 	uint64_t surplus = stage_surplus(h->ids, h->to), early;
@@ -343,7 +374,8 @@ static void hop_judge_readers(const struct hop *h, const struct captured_client 
 	    !topic_is_committed(h->f, topic))
 		lost = 0;
 	if (!u.first)
-		u = topic_users_of(h->a, topic, &h->w->arrives[h->to], NULL);
+		u = topic_users_of(h->a, topic, &h->w->arrives[h->to], NULL,
+				   hop_loss_ns(h));
 	if (!u.first || (!lost && surplus <= doubled))
 		return;
 	early = stage_lost_with_reader(h->f, u.first, h->ids, h->to);
@@ -360,6 +392,8 @@ static void hop_judge_readers(const struct hop *h, const struct captured_client 
 	hop_mark_deployment(h, DAMAGE_DUPLICATED, p);
 	p->example = stage_duplicated_example(&h->ids->stages[h->to]);
 	p->is_risk = hop_may_repeat(h);
+	if (client_has_problem(c, PROBLEM_LOW_COMMIT))
+		p->seen = MESSAGE_PLAIN(SEEN_LOW_COMMIT);
 	p->place = hop_branch(h);
 	p->is_outside_kafka = h->w->arrives[h->to].kind != STAGE_TOPIC;
 }
@@ -373,7 +407,7 @@ static struct application_client *path_entry(struct application *a,
 					 stage_source(w, 0) == FROM_REQUEST
 				 ? w->arrives[0].by
 				 : NULL;
-	struct topic_users u = topic_users_of(a, topic, NULL, NULL);
+	struct topic_users u = topic_users_of(a, topic, NULL, NULL, NEVER);
 
 	if (by && !(u.first && client_is_called(u.first, by)))
 		return application_entry(a, message_text(by));
@@ -397,7 +431,7 @@ static void hop_judge_order(const struct hop *h)
 {
 	const struct arrival_stage_finding *s = &h->ids->stages[h->to];
 	const char *topic = h->w->arrives[h->to].target;
-	struct topic_users u = topic_users_of(h->a, topic, NULL, NULL);
+	struct topic_users u = topic_users_of(h->a, topic, NULL, NULL, NEVER);
 	struct client_problem *p = client_add_problem(
 		u.first ? topic_users_blamed(h->a, &u, topic)
 			: application_entry(h->a, arrival_stage_name(h->w, h->to)),
@@ -417,7 +451,7 @@ static void hop_judge_stage(const struct hop *h)
 	int parent = stage_parent(h->w, h->to);
 	struct message name = arrival_stage_name(h->w, h->to);
 	struct topic_users u = topic_users_of(
-		h->a, s->kind == STAGE_TOPIC ? s->target : "", NULL, NULL);
+		h->a, s->kind == STAGE_TOPIC ? s->target : "", NULL, NULL, NEVER);
 
 	if (s->has_identical_copies &&
 	    (parent == FROM_REQUEST || !h->w->arrives[parent].has_identical_copies)) {
@@ -448,7 +482,7 @@ static void hop_judge(struct hop *h)
 	if (h->ids->stages[h->to].out_of_order)
 		hop_judge_order(h);
 	if (to->kind == STAGE_TOPIC)
-		h->writers = topic_users_of(h->a, to->target, NULL, NULL);
+		h->writers = topic_users_of(h->a, to->target, NULL, NULL, hop_loss_ns(h));
 	if (h->writers.first) {
 		writer = h->writers.has_one_origin ? h->writers.first->seen : NULL;
 		lost -= hop_judge_writers(h);

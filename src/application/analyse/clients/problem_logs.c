@@ -21,8 +21,8 @@ static struct span problem_loss_time(const struct findings *f,
 		const struct arrival_group *g = &ids->groups[i];
 
 		if (g->damage.kind == DAMAGE_LOST && g->first_seq == p->example.number)
-			return (struct span){g->damage.from_ns,
-					     g->damage.to_ns + CLIENT_REACTS_NS};
+			return (struct span){g->in_hand.from_ns,
+					     g->in_hand.to_ns + CLIENT_REACTS_NS};
 	}
 	return (struct span){0};
 }

@@ -1,6 +1,8 @@
 #include "application/analyse/clients/problem_signs.h"
 
 #include "application/analyse/clients/application_times.h"
+#include "base/str.h"
+#include "runner/analyse/findings/phase_name.h"
 #include "runner/analyse/subjects/durations.h"
 
 /* The records of a problem to which one fault did the same. */
@@ -8,7 +10,8 @@ struct sign_case {
 	const struct findings *f;
 	const struct application_client *c;
 	const struct client_problem *p;
-	const struct damage *damage;
+	/* With the time in which the process had them in hand. No records: they are of another problem. */
+	struct damage damage;
 	/* NULL: there is none. */
 	const struct action_finding *fault;
 	/* It was in effect while one of their requests was under way. */
@@ -56,11 +59,20 @@ bool client_ended_with_ids(const struct findings *f, const struct application_cl
 	       (ids->action >= 0 && restart_ends_client(f, (size_t)ids->action, c));
 }
 
+struct damage ids_in_hand(const struct arrival_group *g)
+{
+	struct damage d = g->damage;
+
+	d.from_ns = g->in_hand.from_ns;
+	d.to_ns = g->in_hand.to_ns;
+	return d;
+}
+
 /* ---- signs ---- */
 
 static bool sign_of_end(const struct sign_case *x)
 {
-	return client_ended_with_ids(x->f, x->c, x->damage);
+	return client_ended_with_ids(x->f, x->c, &x->damage);
 }
 
 static bool sign_of_refusal(const struct sign_case *x)
@@ -83,8 +95,8 @@ static bool sign_of_silence(const struct sign_case *x)
 	for (size_t i = 0; x->c->seen && i < x->c->seen->n_pauses; i++) {
 		const struct client_pause *p = &x->c->seen->pauses[i];
 
-		if (!p->is_of_fetches && p->outage.from_ns <= x->damage->to_ns &&
-		    p->outage.to_ns >= x->damage->from_ns)
+		if (!p->is_of_fetches && p->outage.from_ns <= x->damage.to_ns &&
+		    p->outage.to_ns >= x->damage.from_ns)
 			return true;
 	}
 	return false;
@@ -160,60 +172,106 @@ static const struct sign_row {
 
 /* ---- the records of a problem ---- */
 
-static struct sign_case sign_case_with(struct sign_case x, const struct damage *d,
-				       bool is_during)
+/* Kafka has lost what it had acknowledged, so that is no send whose result was ignored. */
+static uint64_t client_acknowledged_losses(const struct sign_case *x, int action)
 {
-	x.damage = d;
-	x.fault = d->action >= 0 ? &x.f->actions[d->action] : NULL;
-	x.is_during = is_during;
-	return x;
+	const struct captured_client *seen = x->c->seen;
+	const struct stage_plan *stage = &x->f->run->header.plan
+						  .workloads[x->p->ids->workload]
+						  .arrives[x->p->stage];
+	uint64_t n = 0;
+
+	for (size_t i = 0;
+	     seen && x->p->kind == PROBLEM_UNCHECKED_SEND && i < seen->n_damages; i++) {
+		const struct client_damage *d = &seen->damages[i];
+
+		if (d->damage.kind == DAMAGE_LOST && d->damage.action == action &&
+		    str_is(stage->target, d->topic))
+			n += d->damage.records;
+	}
+	return n;
 }
 
-/* Those of its stage, or else those that the capture saw. False: there is no such case. `damage` NULL: it is of another kind. */
+/* Those of its stage, or else those that the capture saw. False: there is no such case. */
 static bool sign_case_at(struct sign_case *x, size_t i)
 {
-	enum damage_kind kind = problem_anomaly(x->p->kind) == ANOMALY_LOST
-					? DAMAGE_LOST
-					: DAMAGE_DUPLICATED;
+	const enum damage_kind kind = problem_anomaly(x->p->kind) == ANOMALY_LOST
+					      ? DAMAGE_LOST
+					      : DAMAGE_DUPLICATED;
 	const struct arrival_finding *ids = x->p->ids;
+	const struct captured_client *seen = x->c->seen;
 
-	x->damage = NULL;
-	if (i >= (ids ? ids->n_groups : x->c->seen ? x->c->seen->n_damages : 0))
+	x->damage = (struct damage){.action = -1};
+	if (ids ? i >= ids->n_groups : !seen || i >= seen->n_damages)
 		return false;
 	if (ids && ids->groups[i].stage == x->p->stage &&
-	    ids->groups[i].damage.kind == kind)
-		*x = sign_case_with(*x, &ids->groups[i].damage, ids->groups[i].is_during);
-	else if (!ids && client_damage_is(x->c->seen, &x->c->seen->damages[i], kind))
-		*x = sign_case_with(*x, &x->c->seen->damages[i].damage, true);
+	    ids->groups[i].damage.kind == kind) {
+		const uint64_t of_kafka = client_acknowledged_losses(
+			x, ids->groups[i].damage.action);
+
+		x->damage = ids_in_hand(&ids->groups[i]);
+		x->damage.records -= of_kafka < x->damage.records ? of_kafka
+								  : x->damage.records;
+		x->is_during = ids->groups[i].is_during;
+	} else if (!ids && client_damage_is(seen, &seen->damages[i], kind)) {
+		x->damage = seen->damages[i].damage;
+		x->is_during = true;
+	}
+	x->fault = x->damage.action >= 0 ? &x->f->actions[x->damage.action] : nullptr;
 	return true;
 }
 
-struct sign_weight {
-	uint64_t records;
-	/* the fault of the largest part; or NULL */
-	const struct action_finding *fault;
-};
-
-static struct sign_weight sign_weigh(const struct sign_row *row, struct sign_case x)
+/* A fault that is only the nearest one does not date them. */
+static bool sign_case_is_dated(const struct sign_case *x)
 {
-	struct sign_weight w = {0};
-	uint64_t largest = 0;
-	bool has_damage = false;
+	return x->fault && (x->is_during ||
+			    restart_ends_client(x->f, (size_t)x->damage.action, x->c));
+}
 
-	for (size_t i = 0; sign_case_at(&x, i); i++) {
-		has_damage |= x.damage != NULL;
-		if (!x.damage || !row->holds(&x))
-			continue;
-		w.records += x.damage->records;
-		if (x.damage->records > largest)
-			w.fault = x.fault;
-		largest = x.damage->records > largest ? x.damage->records : largest;
-	}
+/* The records for which the sign holds; with `phase` >= 0 only those that are known to be of that phase. */
+static uint64_t sign_count(const struct sign_row *row, struct sign_case x, int phase)
+{
+	uint64_t n = 0;
+
+	for (size_t i = 0; sign_case_at(&x, i); i++)
+		if (x.damage.records && row->holds(&x) &&
+		    (phase < 0 || (sign_case_is_dated(&x) && x.fault->phase == phase)))
+			n += x.damage.records;
+	return n;
+}
+
+static uint64_t sign_weigh(const struct sign_row *row, struct sign_case x)
+{
+	for (size_t i = 0; sign_case_at(&x, i); i++)
+		if (x.damage.records)
+			return sign_count(row, x, -1);
 	/* Duplicates that a later stage removes are not dated, and their signs need no time. */
-	if (!has_damage && problem_anomaly(row->kind) == ANOMALY_DUPLICATED &&
-	    row->holds(&x))
-		w.records = x.p->count;
-	return w;
+	if (problem_anomaly(row->kind) == ANOMALY_DUPLICATED && row->holds(&x))
+		return x.p->count;
+	return 0;
+}
+
+/* With the phase that has most of the records, and their number if it has not all. */
+static struct message sign_text(const struct sign_row *row, struct sign_case x)
+{
+	const struct plan *plan = &x.f->run->header.plan;
+	struct message m = message_make(row->seen, nullptr);
+	uint64_t most = 0;
+	int phase = -1;
+
+	for (int i = 0; i < (int)plan->n_phases; i++) {
+		const uint64_t n = sign_count(row, x, i);
+
+		if (n > most) {
+			most = n;
+			phase = i;
+		}
+	}
+	if (phase >= 0)
+		m = MESSAGE(APP_IN_PHASE, m, message_phase_name(&plan->phases[phase]));
+	else
+		most = sign_weigh(row, x);
+	return most < x.p->count ? MESSAGE(SEEN_FOR_SOME, m, most) : m;
 }
 
 /* What it saw, without a cause. */
@@ -230,20 +288,22 @@ static void problem_find_sign(const struct findings *f,
 			      const struct application_client *c,
 			      struct client_problem *p)
 {
-	const struct sign_row *best = NULL;
-	struct sign_weight most = {0};
+	const struct sign_case x = {.f = f, .c = c, .p = p};
+	const struct sign_row *best = nullptr;
+	uint64_t most = 0;
 	bool needs_sign = false;
 
 	for (const struct sign_row *row = sign_rows;
 	     row < sign_rows + ARRAY_LEN(sign_rows); row++) {
-		struct sign_weight w = {0};
+		uint64_t n;
 
-		needs_sign |= row->kind == p->kind;
-		if (row->kind == p->kind)
-			w = sign_weigh(row, (struct sign_case){.f = f, .c = c, .p = p});
-		if (w.records > most.records) {
+		if (row->kind != p->kind)
+			continue;
+		needs_sign = true;
+		n = sign_weigh(row, x);
+		if (n > most) {
 			best = row;
-			most = w;
+			most = n;
 		}
 	}
 	p->is_unexplained = needs_sign && !best;
@@ -253,9 +313,7 @@ static void problem_find_sign(const struct findings *f,
 		return;
 	p->sign = best->name;
 	if (best->seen != MSG_COUNT)
-		p->seen = message_make(best->seen, NULL);
-	if (p->seen.en && most.fault)
-		p->seen = message_in_phase(f, p->seen, most.fault->requested_ns);
+		p->seen = sign_text(best, x);
 }
 
 void find_problem_signs(const struct findings *f, struct application *a)

@@ -9,6 +9,8 @@
 
 #include "application/analyse/steps.h"
 
+/* Its damage, with the time in which they were in hand instead of that in which they were sent. */
+struct damage ids_in_hand(const struct arrival_group *g);
 /* Did the client's process end, by a fault or by itself, while it may have had these ids in hand? */
 bool client_ended_with_ids(const struct findings *f, const struct application_client *c,
 			   const struct damage *ids);

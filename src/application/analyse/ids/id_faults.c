@@ -137,30 +137,94 @@ static int64_t topic_grown_ns(const struct watch_finding *w, int64_t records)
 	return low < w->n_growth ? w->growth[low].at_ns : NEVER;
 }
 
-/* An id that has waited in an outbox comes to its reader much later. Its place in the topic tells when. */
-static struct span request_at_reader(const struct id_lookup *t, struct span under_way,
-				     size_t stage)
+static int64_t topic_records_at(const struct watch_finding *w, int64_t at_ns)
 {
-	int source = stage_source(t->plan, stage);
-	const struct watch_finding *w =
-		source == FROM_REQUEST
-			? NULL
-			: findings_watch(t->f, t->plan->arrives[source].target, false);
-	int64_t there_ns = w ? topic_grown_ns(w, t->passed[source]) : NEVER;
+	size_t low = 0, high = w->n_growth;
 
-	return there_ns > under_way.to_ns + ID_IN_CLIENT_NS
-		       ? (struct span){there_ns, there_ns}
-		       : under_way;
+	while (low < high) {
+		const size_t middle = low + (high - low) / 2;
+
+		if (w->growth[middle].at_ns <= at_ns)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return w->records_before + (low ? w->growth[low - 1].records : 0);
+}
+
+/* The time before the group's commits reached this number of its topic's records, since its commit before. Empty: it was
+ * not behind them at `since_ns`, or reads other topics, too. */
+static struct span group_reading_time(const struct watch_finding *g,
+				      const struct watch_finding *topic, int64_t records,
+				      int64_t since_ns)
+{
+	struct span reading = {0};
+	int64_t committed = INT64_MAX;
+
+	for (size_t i = 0; g->topics.len == 1 && i < g->n_lags; i++) {
+		const struct lag_sample *s = &g->lags[i];
+		const int64_t before = committed;
+
+		if (s->at_ns < since_ns)
+			continue;
+		committed = topic_records_at(topic, s->at_ns) - s->records;
+		if (committed >= records)
+			return reading.from_ns ? (struct span){reading.from_ns, s->at_ns}
+					       : reading;
+		if (committed > before)
+			reading.from_ns = s->at_ns;
+	}
+	return (struct span){0};
+}
+
+/* The only group that reads it; else nullptr. */
+static const struct watch_finding *topic_only_group(const struct findings *f,
+						    const char *topic)
+{
+	const struct watch_finding *only = nullptr;
+
+	for (size_t i = 0; i < f->n_watches; i++) {
+		if (!f->watches[i].is_group ||
+		    !text_list_has(&f->watches[i].topics, topic))
+			continue;
+		if (only)
+			return nullptr;
+		only = &f->watches[i];
+	}
+	return only;
+}
+
+/* An id that has waited in an outbox or in a backlog comes to its reader much later. Its place in the topic tells when. */
+static struct span request_in_hand(const struct id_lookup *t,
+				   const struct scheduled_record *r, size_t stage)
+{
+	const int source = stage_source(t->plan, stage);
+	struct span when = {r->sent_ns, r->done_ns == NEVER ? r->sent_ns : r->done_ns};
+	const struct watch_finding *topic, *group;
+	struct span reading = {0};
+	int64_t there_ns;
+
+	if (source == FROM_REQUEST)
+		return when;
+	topic = findings_watch(t->f, t->plan->arrives[source].target, false);
+	if (!topic)
+		return when;
+	there_ns = topic_grown_ns(topic, t->passed[source]);
+	if (there_ns > when.to_ns + ID_IN_CLIENT_NS)
+		when = (struct span){there_ns, there_ns};
+	group = topic_only_group(t->f, topic->name);
+	if (group)
+		reading = group_reading_time(group, topic, t->passed[source], when.to_ns);
+	return reading.from_ns > when.to_ns + ID_IN_CLIENT_NS ? reading : when;
 }
 
 /* Behind a topic, errors of the reader's work come first, then its end. Of other faults, an earlier one counts however
  * long ago it ended, because an application may never recover. */
 static struct blame request_find_fault(const struct id_lookup *t,
 				       const struct scheduled_record *r,
-				       enum damage_kind kind, size_t stage)
+				       struct span in_hand, enum damage_kind kind,
+				       size_t stage)
 {
-	struct span under_way = {r->sent_ns,
-				 r->done_ns == NEVER ? r->sent_ns : r->done_ns};
 	const char *topic = stage_topic_before(t->plan, stage);
 
 	if (kind == DAMAGE_LOST && request_was_wiped(t, r, stage) &&
@@ -168,14 +232,13 @@ static struct blame request_find_fault(const struct id_lookup *t,
 		return (struct blame){stage_next_fault(t, r, stage), false};
 	if (topic) {
 		struct stage_source reader = {topic, ns_max(t->plan->every_ns, 1)};
-		struct span at_reader = request_at_reader(t, under_way, stage);
 		int end = fault_behind(t->f,
-				       (struct symptom){.onset = at_reader,
+				       (struct symptom){.onset = in_hand,
 							.reach = action_reaches_reader,
 							.subject = &reader})
 				  .action;
 		struct blame error = fault_behind(
-			t->f, (struct symptom){.onset = at_reader,
+			t->f, (struct symptom){.onset = in_hand,
 					       .reach = action_reaches_processing,
 					       .subject = &t->plan->arrives[stage]});
 
@@ -183,18 +246,24 @@ static struct blame request_find_fault(const struct id_lookup *t,
 			return error;
 		if (end >= 0)
 			return (struct blame){end, t->f->actions[end].requested_ns <=
-							   under_way.to_ns};
+							   in_hand.to_ns};
 	}
-	return fault_behind(t->f, (struct symptom){.onset = under_way,
+	return fault_behind(t->f, (struct symptom){.onset = in_hand,
 						   .earlier_ns = HOWEVER_LONG,
 						   .later_ns = ID_IN_CLIENT_NS});
+}
+
+static struct span span_around(struct span a, struct span b)
+{
+	return (struct span){ns_min(a.from_ns, b.from_ns), ns_max(a.to_ns, b.to_ns)};
 }
 
 void lookup_add_damage(struct id_lookup *t, const struct scheduled_record *r,
 		       enum damage_kind kind, size_t stage, uint64_t count)
 {
 	struct arrival_finding *a = t->out;
-	struct blame blame = request_find_fault(t, r, kind, stage);
+	const struct span in_hand = request_in_hand(t, r, stage);
+	struct blame blame = request_find_fault(t, r, in_hand, kind, stage);
 	struct damage more = {kind, count, r->sent_ns, r->sent_ns, blame.action};
 
 	damaged_add(t->damaged, t->f,
@@ -210,11 +279,12 @@ void lookup_add_damage(struct id_lookup *t, const struct scheduled_record *r,
 		    g->damage.action == blame.action) {
 			damage_add(&g->damage, &more);
 			g->is_during |= blame.is_during;
+			g->in_hand = span_around(g->in_hand, in_hand);
 			return;
 		}
 	}
 	*GROW(a->groups, a->n_groups) = (struct arrival_group){more, stage, r->seq,
-							       blame.is_during};
+							       blame.is_during, in_hand};
 }
 
 static bool group_leads_into(const struct id_lookup *t, const struct arrival_group *g,
@@ -237,6 +307,8 @@ void lookup_join_groups(struct id_lookup *t)
 			if (!group_leads_into(t, &a->groups[i], &a->groups[k]))
 				continue;
 			damage_add(&a->groups[k].damage, &a->groups[i].damage);
+			a->groups[k].in_hand = span_around(a->groups[k].in_hand,
+							   a->groups[i].in_hand);
 			a->groups[k].first_seq = a->groups[i].first_seq;
 			a->groups[i] = a->groups[--a->n_groups];
 			break;

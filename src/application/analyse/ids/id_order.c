@@ -35,7 +35,7 @@ static bool ranked_id_fill(struct ranked_id *id, const struct id_lookup *t,
 	return true;
 }
 
-static bool stage_is_written_by_kchaos(const struct workload_plan *w, size_t stage)
+bool stage_is_written_by_kchaos(const struct workload_plan *w, size_t stage)
 {
 	return w->ask == OPERATION_RECORD && stage_parent(w, stage) == FROM_REQUEST;
 }

@@ -41,7 +41,7 @@ static void group_review_waits(const struct wait_replay *r, struct subject_repla
 		(void)GROW(s->positions, s->n_positions);
 	for (size_t i = 0; i < g->n_positions; i++) {
 		struct position_wait *p = &s->positions[i];
-		bool has_lag = watched_position_lag(&g->positions[i], r->now) > 0;
+		bool has_lag = watched_position_lag(g, &g->positions[i], r->now) > 0;
 
 		overtaken_add_offset(&p->overtaken, g->positions[i].offset, when.to_ns);
 		if (has_lag && !p->is_waiting) {
@@ -133,11 +133,11 @@ static void group_add_unassigned(const struct wait_replay *r, struct watch_findi
 }
 
 static void position_assign(const struct wait_replay *r, struct subject_replay *s,
-			    struct position_wait *p, const struct group_position *at)
+			    struct position_wait *p, bool has_lag)
 {
 	p->is_assigned = true;
 	p->owes_unread = span_ns(p->unread) >= WAIT_KEPT_NS &&
-			 (!p->has_committed || watched_position_lag(at, r->now) > 0);
+			 (!p->has_committed || has_lag);
 	group_add_unassigned(r, &s->found, p->unread);
 }
 
@@ -160,7 +160,9 @@ void replay_commits(struct wait_replay *r, const struct event *ev, struct span w
 		if (g->positions[k].is_read && !p->is_read)
 			position_begin_reading(r, s, p, ev, o->partition);
 		if (o->offset == OFFSET_ASSIGNED)
-			position_assign(r, s, p, &g->positions[k]);
+			position_assign(
+				r, s, p,
+				watched_position_lag(g, &g->positions[k], r->now) > 0);
 		else
 			position_commit(r, s, p, when, ev->up);
 	}
@@ -278,13 +280,23 @@ static bool group_reached_poison(const struct wait_replay *r,
 	bool has = false;
 
 	for (size_t i = 0; r->unpoisoned && i < g->n_positions; i++) {
-		int64_t lag = watched_position_lag(&g->positions[i], r->now);
+		int64_t lag = watched_position_lag(g, &g->positions[i], r->now);
 
-		has = lag > most ? !watched_position_lag(&g->positions[i], r->unpoisoned)
-				 : has;
+		has = lag > most
+			      ? !watched_position_lag(g, &g->positions[i], r->unpoisoned)
+			      : has;
 		most = ns_max(most, lag);
 	}
 	return has;
+}
+
+/* At the end of the run it had time for its last commit. */
+static bool group_ends_one_short(const struct watched_group *g, const struct watched *w)
+{
+	for (size_t i = 0; i < g->n_positions; i++)
+		if (g->positions[i].level_ns != NEVER)
+			return false;
+	return watched_commits_too_low(g, w) && !watched_lag(g, w);
 }
 
 void group_finish(struct wait_replay *r, struct subject_replay *s,
@@ -297,7 +309,7 @@ void group_finish(struct wait_replay *r, struct subject_replay *s,
 		const char *topic = r->now->topics[g->positions[i].topic].name;
 		struct position_wait *p = &s->positions[i];
 
-		if (p->is_doubtful && !watched_position_lag(&g->positions[i], r->now))
+		if (p->is_doubtful && !watched_position_lag(g, &g->positions[i], r->now))
 			position_end_wait(r, s, p, p->doubt);
 		if (p->is_waiting) {
 			subject_add_wait(r, w, p->begin, end, true);
@@ -307,11 +319,13 @@ void group_finish(struct wait_replay *r, struct subject_replay *s,
 			text_list_add(&w->topics, topic);
 		w->end_partition_lag = ns_max(
 			w->end_partition_lag,
-			watched_position_lag(&g->positions[i],
+			watched_position_lag(g, &g->positions[i],
 					     r->written ? r->written : r->now));
 	}
 	w->records = g->committed.total;
 	w->has_reached_poison = group_reached_poison(r, g);
+	w->commits_too_low = r->written && !w->is_share_group &&
+			     group_ends_one_short(g, r->now);
 	w->overtaken = group_overtaken(s, g);
 	w->is_active |= w->records > 0;
 	w->end_lag = watched_lag(g, r->written ? r->written : r->now);

@@ -68,6 +68,8 @@ struct watch_finding {
 	bool is_share_group;
 	/* In the partition with the most lag, it has committed all that lies before the poison record. */
 	bool has_reached_poison;
+	/* It commits the offset of the last record that it has read, instead of the next one. */
+	bool commits_too_low;
 	/* The longest time in which a partition had records, and was not yet assigned although a member had joined. */
 	struct span unassigned;
 	/* The measurement until its first member; empty if that came before the first fault, or never. */

@@ -36,6 +36,7 @@
 	X(OUT_OF_ORDER, "out-of-order", OUT_OF_ORDER)       \
 	X(NOT_IDEMPOTENT, "not-idempotent", NOT_IDEMPOTENT) \
 	X(IGNORES_SIGTERM, "ignores-sigterm", NONE)         \
+	X(LOW_COMMIT, "commit-too-low", NONE)               \
 	X(POISON, "poison", NONE)                           \
 	X(REPROCESSED, "processed-twice", DUPLICATED)
 

@@ -48,6 +48,8 @@ struct arrival_group {
 	uint32_t first_seq;
 	/* The fault was in effect while one of the requests was under way; else it is only the nearest one. */
 	bool is_during;
+	/* When the process before the stage had them in hand. Behind an outbox or a backlog, that is long after they were sent. */
+	struct span in_hand;
 };
 
 /* Of the requests of one phase. */

@@ -1,4 +1,7 @@
-"""worker.py GROUP ON-ERROR STEP... : does these steps with each order. ON-ERROR is retry, drop or set-aside."""
+"""worker.py GROUP ON-ERROR STEP... : does these steps with each order. ON-ERROR is retry, drop or set-aside.
+
+commit-low and hang retry, too. The first commits one offset too few, and the second reads no more once a commit is refused.
+"""
 import json
 import os
 import sys
@@ -48,7 +51,7 @@ def succeeds(step, order):
 
 def process(step, order, on_error):
     while not succeeds(step, order):
-        if on_error == "retry":
+        if on_error not in ("drop", "set-aside"):
             time.sleep(0.3)
             continue
         print(f"gave up {step} {order}", flush=True)
@@ -76,6 +79,13 @@ while True:
         producer.produce("orders-failed", record.value())
         producer.flush()
     try:
-        consumer.store_offsets(record)
-    except confluent_kafka.KafkaException:
-        pass  # The partition was revoked, so the record comes again.
+        if policy == "commit-low":
+            consumer.store_offsets(offsets=[confluent_kafka.TopicPartition(record.topic(), record.partition(), record.offset())])
+        else:
+            consumer.store_offsets(record)
+        if policy == "hang":
+            consumer.commit(record, asynchronous=False)
+    except confluent_kafka.KafkaException as error:  # The partition was revoked, so the record comes again.
+        if policy == "hang":
+            print("ERROR the commit failed:", error, flush=True)
+            time.sleep(3600)
