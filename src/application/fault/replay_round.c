@@ -158,6 +158,7 @@ static int64_t replay_lag(const struct replay_state *r)
 	int64_t lag = 0;
 
 	r->chain.ctx->copy_view(r->chain.ctx->arg, &now);
+	watched_find_low_commits(now.watched, clock_now(r->chain.ctx->clock));
 	for (size_t i = 0; i < r->readers.len; i++)
 		for (size_t k = 0; r->states[i].outcome <= REPLAY_CAUGHT_UP &&
 				   k < r->readers.at[i].groups.len;

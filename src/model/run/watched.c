@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "model/run/client_habits.h"
 #include "model/run/coordinator.h"
 
 #define PERIOD_NS (5 * NS_PER_S)
@@ -290,15 +291,27 @@ void watched_free(struct watched *w)
 
 /* ---- questions ---- */
 
-bool watched_commits_too_low(const struct watched_group *g, const struct watched *w)
+static bool group_rests_one_short(const struct watched_group *g, const struct watched *w,
+				  int64_t now_ns)
 {
 	if (w->has_transactions || g->short_commits < SHORT_COMMITS_LEAST ||
-	    g->short_commits < SHORT_COMMITS_PER_LEVEL_ONE * g->level_commits)
+	    g->short_commits < SHORT_COMMITS_PER_LEVEL_ONE * g->level_commits ||
+	    now_ns - g->committed.last_ns < AUTO_COMMIT_NS + LEVEL_NS)
 		return false;
-	for (size_t i = 0; i < g->n_positions; i++)
-		if (g->positions[i].reaches_end)
+	for (const struct group_position *p = g->positions;
+	     p < g->positions + g->n_positions; p++)
+		if (p->is_read && p->is_committed &&
+		    (p->reaches_end ||
+		     watched_end(w, p->topic, p->partition) != p->offset + 1))
 			return false;
 	return true;
+}
+
+void watched_find_low_commits(struct watched *w, int64_t now_ns)
+{
+	for (size_t i = 0; w && i < w->n_groups; i++)
+		w->groups[i].commits_too_low |= group_rests_one_short(&w->groups[i], w,
+								      now_ns);
 }
 
 int64_t watched_position_lag(const struct watched_group *g,
@@ -310,7 +323,7 @@ int64_t watched_position_lag(const struct watched_group *g,
 		return 0;
 	if (then->has_transactions && !p->reaches_end && behind == 1)
 		return 0;
-	return behind - watched_commits_too_low(g, then);
+	return behind - g->commits_too_low;
 }
 
 int64_t watched_lag(const struct watched_group *g, const struct watched *then)

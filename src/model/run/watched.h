@@ -76,6 +76,8 @@ struct watched_group {
 	struct recent_count committed;
 	/* How many of its commits were seen at the end of their partition, and one offset before it. */
 	int64_t level_commits, short_commits;
+	/* It commits the offset of its last record instead of the next one, so that record is no lag. No event sets it. */
+	bool commits_too_low;
 };
 
 struct watched {
@@ -112,8 +114,8 @@ int64_t watched_end(const struct watched *w, size_t topic, int32_t partition);
 int64_t watched_lag(const struct watched_group *g, const struct watched *then);
 int64_t watched_position_lag(const struct watched_group *g,
 			     const struct group_position *p, const struct watched *then);
-/* Does it commit the offset of its last record instead of the next one? That record is then no lag. */
-bool watched_commits_too_low(const struct watched_group *g, const struct watched *w);
+/* Sets `commits_too_low` of the groups that show it now: they rest one offset before each end, and never got further. */
+void watched_find_low_commits(struct watched *w, int64_t now_ns);
 
 /* With the most records in the last seconds, else in the run. NULL: no record was written, or no
  * group has a member or has committed. */

@@ -1,6 +1,7 @@
 /* running.c - what every part of a run needs: events, the live display, waiting, and the reasons to end a run
  * early. */
 #include "runner/run/running.h"
+#include "model/run/watched.h"
 
 #include "base/format.h"
 #include "base/log.h"
@@ -466,5 +467,6 @@ struct watched *running_watched(void *arg)
 	observer_view(r->observer, &view);
 	w = view.watched;
 	view.watched = NULL;
+	watched_find_low_commits(w, clock_now(&r->clock));
 	return w;
 }

@@ -290,15 +290,6 @@ static bool group_reached_poison(const struct wait_replay *r,
 	return has;
 }
 
-/* At the end of the run it had time for its last commit. */
-static bool group_ends_one_short(const struct watched_group *g, const struct watched *w)
-{
-	for (size_t i = 0; i < g->n_positions; i++)
-		if (g->positions[i].level_ns != NEVER)
-			return false;
-	return watched_commits_too_low(g, w) && !watched_lag(g, w);
-}
-
 void group_finish(struct wait_replay *r, struct subject_replay *s,
 		  const struct watched_group *g)
 {
@@ -324,8 +315,7 @@ void group_finish(struct wait_replay *r, struct subject_replay *s,
 	}
 	w->records = g->committed.total;
 	w->has_reached_poison = group_reached_poison(r, g);
-	w->commits_too_low = r->written && !w->is_share_group &&
-			     group_ends_one_short(g, r->now);
+	w->commits_too_low = g->commits_too_low && !w->is_share_group;
 	w->overtaken = group_overtaken(s, g);
 	w->is_active |= w->records > 0;
 	w->end_lag = watched_lag(g, r->written ? r->written : r->now);

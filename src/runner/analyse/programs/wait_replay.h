@@ -33,6 +33,8 @@ struct wait_replay {
 	/* of MARK_RESUMED; NEVER: none */
 	int64_t resumed_ns;
 	struct watched *now;
+	/* at the end, which alone tells a commit that is too low from a slow reader */
+	struct watched *last;
 	/* when the producers had been stopped; NULL: not yet */
 	struct watched *written;
 	/* just before the poison records; NULL: not yet */

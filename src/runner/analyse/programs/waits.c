@@ -114,6 +114,9 @@ static void replay_watch_event(struct wait_replay *r, const struct event *ev)
 		replay_first_ends(r, ev);
 	watched_apply(&r->now, ev);
 	if (ev->kind == EVENT_OFFSETS) {
+		for (size_t i = 0; i < r->now->n_groups; i++)
+			r->now->groups[i].commits_too_low =
+				r->last->groups[i].commits_too_low;
 		(ev->name ? replay_commits : replay_ends)(r, ev, when);
 		replay_review_groups(r, ev, when);
 	} else if (ev->kind == EVENT_GROUP) {
@@ -149,6 +152,22 @@ static void subject_replay_release(struct subject_replay *s)
 	free(s->first_records.at_ns);
 }
 
+/* Groups rest before a poison record, and at the end. */
+static struct watched *replay_to_end(const struct timeline *t, int64_t poison_ns,
+				     int64_t end_ns)
+{
+	struct watched *w = nullptr;
+
+	for (size_t i = 0; i < t->len && t->at[i].at_ns <= end_ns; i++) {
+		if (i > 0 && t->at[i - 1].at_ns < poison_ns &&
+		    t->at[i].at_ns >= poison_ns)
+			watched_find_low_commits(w, poison_ns);
+		watched_apply(&w, &t->at[i]);
+	}
+	watched_find_low_commits(w, end_ns);
+	return w;
+}
+
 void find_waits(struct findings *f)
 {
 	const struct timeline *t = &f->run->timeline;
@@ -157,6 +176,7 @@ void find_waits(struct findings *f)
 				.resumed_ns = run_mark_ns(f, MARK_RESUMED),
 				.end_ns = read_ns == NEVER ? f->end_ns : read_ns};
 
+	r.last = replay_to_end(t, poison_ns, r.end_ns);
 	for (size_t i = 0; i < t->len && t->at[i].at_ns <= r.end_ns; i++) {
 		if (poison_ns != NEVER && t->at[i].at_ns >= poison_ns && r.now &&
 		    !r.unpoisoned)
@@ -173,6 +193,7 @@ void find_waits(struct findings *f)
 	}
 	free(r.subjects);
 	watched_free(r.now);
+	watched_free(r.last);
 	watched_free(r.written);
 	watched_free(r.unpoisoned);
 }

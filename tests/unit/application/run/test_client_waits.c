@@ -137,3 +137,26 @@ TEST(a_client_that_has_only_connected_delays_the_start)
 	ck_assert(client_waits_started(&waits, NULL, false, AT(29), &seen));
 	strbuf_release(&seen);
 }
+
+TEST(a_writer_whose_input_has_dried_up_is_not_awaited)
+{
+	char worker[] = "worker", orders[] = "orders", billing[] = "billing";
+	char *topics[] = {orders}, *groups[] = {billing};
+	const struct watched w = {
+		.topics = &(struct watched_topic){.name = orders},
+		.n_topics = 1,
+		.groups = &(struct watched_group){.name = billing,
+						  .positions = &(struct group_position){},
+						  .n_positions = 1},
+		.n_groups = 1};
+
+	live[0].topics_written = (struct text_list){topics, 1};
+	live[traffic.n_clients++] = (struct live_client){.service = worker,
+							 .client_id = second_id,
+							 .groups = {groups, 1},
+							 .acknowledged_ns = AT(9),
+							 .fetched_ns = AT(21)};
+	assert_missing(AT(21), &w, "api has not written, worker has not written");
+	text_list_add(&waits.ended, api);
+	assert_missing(AT(22), &w, "");
+}
