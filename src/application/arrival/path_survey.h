@@ -1,5 +1,5 @@
 /*
- * path_survey.h - finds the places that every request passes, while the load runs. Rules: docs/reference/requests.md.
+ * path_survey.h - finds the places that every request passes, while the load runs. Rules: docs/internals/check-rules.md.
  *
  * path_survey_find() looks for the last ids everywhere, and holds each table for a moment. path_survey_time() sees what had to wait
  * for that, and path_survey_arrange() makes the path of it.

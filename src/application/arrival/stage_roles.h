@@ -1,5 +1,5 @@
 /*
- * stage_roles.h - before the first fault: whether a stage keeps its ids or passes them on. Rules: docs/reference/requests.md.
+ * stage_roles.h - before the first fault: whether a stage keeps its ids or passes them on. Rules: docs/reference/check.md.
  *
  * Nothing decides that later, because a table that has lost its rows looks like an outbox.
  * Threads: one at a time. Fails: never; a stage without evidence stays undecided, and gets a warning.

@@ -3,7 +3,7 @@
  *
  * The first round is for all readers, and usually the only one. A change in it proves nothing yet: a reader may have done work
  * that it had skipped, or writes at each start, or a job runs by itself. So a round without repeated records follows, and then one
- * for each reader, which also shows whose change it is. Rules: docs/reference/state.md.
+ * for each reader, which also shows whose change it is. Rules: docs/reference/check.md.
  */
 #include "application/fault/replay_round.h"
 #include "base/mem.h"

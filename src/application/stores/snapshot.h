@@ -1,7 +1,7 @@
 /*
  * snapshot.h - all rows of a store at one moment, and how its tables differ between two such moments.
  *
- * Times and columns for bookkeeping, such as updated_at, version and attempts, make no difference. Rules: docs/reference/state.md.
+ * Times and columns for bookkeeping, such as updated_at, version and attempts, make no difference. Rules: docs/reference/check.md.
  * The names of changed tables and columns are exempted from masking.
  * Owner: snapshot_release(), table_changes_release(); zeroed is empty. Threads: one at a time. Fails: never.
  */

@@ -1,4 +1,4 @@
-"""The records of captured clients: their writes against what was read back (docs/reference/capture.md).
+"""The records of captured clients: their writes against what was read back (docs/internals/check-rules.md).
 
 Two sends with equal content may be one record or two. Only a plain retry is decided here; any other
 pair widens the bounds of the counts.

@@ -1,4 +1,4 @@
-"""What became of the ids of requests: the ledger against what each stage had (docs/reference/requests.md)."""
+"""What became of the ids of requests: the ledger against what each stage had (docs/reference/check.md)."""
 
 from collections import Counter
 from dataclasses import dataclass

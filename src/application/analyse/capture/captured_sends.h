@@ -1,6 +1,6 @@
 /*
  * captured_sends.h - each time that a captured client sent a record: where it is in the log, and
- * whether it repeats an earlier send. The rules: docs/reference/capture.md.
+ * whether it repeats an earlier send. The rules: docs/internals/check-rules.md.
  *
  * Owner: captured_check_records(). Threads: one. Fails: never.
  */

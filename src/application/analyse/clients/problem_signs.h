@@ -1,6 +1,6 @@
 /*
  * problem_signs.h - the observations that show the cause of lost or duplicated records. A kind of problem that is listed here
- * is named as a cause only with one of its signs. Rules: docs/reference/check.md.
+ * is named as a cause only with one of its signs. Rules: docs/internals/check-rules.md.
  *
  * Pure. Threads: any. Fails: never.
  */

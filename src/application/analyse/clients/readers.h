@@ -1,7 +1,7 @@
 /*
  * readers.h - those who read the application's topics, and whether ids show what each of them makes of the records.
  *
- * The results of one reader say nothing about another one. Rules: docs/reference/coverage.md.
+ * The results of one reader say nothing about another one. Rules: docs/reference/check.md.
  * Pure. Owner: the caller frees `at`; the rest is borrowed from the findings. Threads: any. Fails: never.
  */
 #ifndef APPLICATION_ANALYSE_CLIENTS_READERS_H

@@ -2,7 +2,7 @@
  * arrivals.h - what became of the ids of a workload's requests at the stages under `arrives`.
  *
  * An accepted id has arrived, is on its way, was set aside, or is lost at one hop. Duplicates count at the last stages only,
- * because an application may remove them on the way. Warm-up requests are included. Rules: docs/reference/requests.md.
+ * because an application may remove them on the way. Warm-up requests are included. Rules: docs/reference/check.md.
  * Owner: the findings. Threads: const after findings_make(). Fails: never.
  */
 #ifndef ANALYSE_SUBJECTS_ARRIVALS_H

@@ -1,6 +1,6 @@
 /*
  * captured_clients.h - what the capture of a run shows about the user's clients, and their records
- * compared with the logs. Definitions: docs/reference/capture.md.
+ * compared with the logs. Definitions: docs/reference/check.md.
  *
  * Pure, from the files in capture/ of the run directory. Texts come from the clients, and are valid
  * UTF-8 without control characters. Owner: the findings. Threads: any.
