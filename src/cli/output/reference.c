@@ -172,7 +172,7 @@ static const struct {
 	{"actions.md", "Actions", reference_actions,
 	 "What a phase can do under `do:`. [Selectors](selectors.md) choose the nodes."},
 	{"expectations.md", "Expectations", reference_expectations,
-	 "The conditions under `expect:`, of a phase or of the whole run. They decide the [verdict](../explanation/verdicts.md)."},
+	 "The conditions under `expect:`, of a phase or of the whole run. They decide the [verdict](pass.md)."},
 	{"selectors.md", "Selectors", reference_selectors,
 	 "A selector chooses nodes when an [action](actions.md) runs. It is a service's name or one of these; join several with commas."},
 	{"glossary.md", "Glossary", reference_glossary,

@@ -1,5 +1,5 @@
 /*
- * busy.h - the rule for a busy machine: which missed limits prove nothing (docs/reference/verdict-rules.md).
+ * busy.h - the rule for a busy machine: which missed limits prove nothing (docs/internals/verdict-rules.md).
  *
  * A miss is inconclusive if other programs delayed the run at that very time (analyse/cluster/machine.h), and if the
  * limit would hold without the time that slowness can explain. Each function is asked about a value that fails, and

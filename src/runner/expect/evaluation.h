@@ -2,7 +2,7 @@
  * evaluation.h - what the files of expect/ that evaluate expectations share.
  *
  * An evaluator adds measured values, each with its error bar and its limit. The worst one
- * decides and is shown. A caveat is a reason why a value proves nothing (docs/reference/verdict-rules.md).
+ * decides and is shown. A caveat is a reason why a value proves nothing (docs/reference/pass.md).
  * Owner: verdicts_make(); texts of a measured value are taken. Threads: one. Fails: never.
  */
 #ifndef EXPECT_EVALUATION_H

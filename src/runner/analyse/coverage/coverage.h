@@ -2,7 +2,7 @@
  * coverage.h - the account of what a run has checked. Each producer, group, topic and store that took part has an item.
  *
  * The boundary in the verdict, and the lines "not checked", "not seen" and "not tried" of all formats, are views of it.
- * Rules: docs/reference/coverage.md. Pure. Owner: the findings. Threads: const. Fails: never.
+ * Rules: docs/reference/pass.md. Pure. Owner: the findings. Threads: const. Fails: never.
  */
 #ifndef ANALYSE_COVERAGE_COVERAGE_H
 #define ANALYSE_COVERAGE_COVERAGE_H

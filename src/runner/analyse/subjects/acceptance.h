@@ -1,6 +1,6 @@
 /*
  * acceptance.h - the problems that a scenario accepts, and whether they explain all that went wrong.
- * Rules: docs/reference/verdict-rules.md.
+ * Rules: docs/reference/pass.md.
  *
  * Pure. Owner: the findings. Threads: any. Fails: never.
  */

@@ -73,7 +73,7 @@ static struct value value_of_count(uint64_t n, const char *caveat)
 
 /* ---- the cluster, in a phase or the run ---- */
 
-/* What the observer may be late by (docs/reference/verdict-rules.md). */
+/* What the observer may be late by (docs/reference/measurement-rules.md). */
 #define SEEN_LATE_NS (200 * NS_PER_MS)
 
 static struct value controller_changes(const struct metric_scope *s)
