@@ -1,6 +1,6 @@
 /*
  * health.h - what was wrong with an external cluster, and from when to when. It is computed from HEALTH events, so the
- * waits of a run and its verdict agree. Rules: docs/reference/health.md.
+ * waits of a run and its verdict agree. Rules: docs/reference/watch.md.
  *
  * Owner: health_release(); zeroed is empty. Threads: one at a time. Fails: never.
  */

@@ -1,6 +1,6 @@
 /*
  * user_data.h - what became of the topics and groups that are not kchaos' own, as a list of entries. health/ makes them
- * from metadata and offsets, and records each as an event. Rules: docs/reference/user-data.md.
+ * from metadata and offsets, and records each as an event. Rules: docs/reference/watch.md.
  *
  * Owner: user_data_release(); zeroed is empty. Threads: one at a time. Fails: never.
  */

@@ -1,6 +1,6 @@
 /*
  * data_entries.h - what the entries of model/run/user_data.h mean for a run, and their sentences. The verdict, the advice
- * and all reports use them. Rules: docs/reference/user-data.md.
+ * and all reports use them. Rules: docs/reference/watch.md.
  *
  * Pure. Owner: the findings. Threads: const. Fails: never.
  */
