@@ -19,11 +19,24 @@ struct sample {
 	uint64_t sum_ms;
 };
 
+/* A reader that begins at the end of its topic never gets the requests from before its start. */
+static size_t place_sample_begin(const struct place *p, const struct sent_requests *sent)
+{
+	size_t first = 0, later = 0;
+
+	while (first < sent->len && !p->reader.counts[first])
+		first++;
+	for (size_t seq = first; seq < sent->len; seq++)
+		later += sent->at[seq].is_accepted;
+	return later >= SAMPLE_IDS / 2 && !p->reader.may_be_deleted ? first : 0;
+}
+
 static struct sample place_sample(const struct place *p, const struct sent_requests *sent)
 {
+	const size_t begin = place_sample_begin(p, sent);
 	struct sample s = {.least_times = UINT32_MAX};
 
-	for (size_t seq = sent->len; seq-- > 0 && s.ids < SAMPLE_IDS;) {
+	for (size_t seq = sent->len; seq-- > begin && s.ids < SAMPLE_IDS;) {
 		uint32_t n = p->reader.counts[seq];
 
 		if (!sent->at[seq].is_accepted)

@@ -14,11 +14,12 @@ void client_set_doubt(struct application_client *c, struct message why)
 	c->doubt = why;
 }
 
-static void client_set_gone(struct application_client *c, struct message why)
+static void client_set_gone(struct application_client *c, struct span absence,
+			    struct message why)
 {
 	c->comeback = COMEBACK_NO;
 	if (!client_has_problem(c, PROBLEM_NEVER_BACK))
-		client_add_problem(c, PROBLEM_NEVER_BACK, 0, why);
+		client_add_problem(c, PROBLEM_NEVER_BACK, 0, why)->absence = absence;
 }
 
 /* The longest time that the client was idle without a fault. */
@@ -372,7 +373,7 @@ static void client_judge_absence(struct application_client *c, struct absence_ca
 	if (row->outcome == COMEBACK_UNKNOWN)
 		client_set_doubt(c, row->say(&x));
 	else if (row->outcome == COMEBACK_NO && row->say)
-		client_set_gone(c, row->say(&x));
+		client_set_gone(c, x.span, row->say(&x));
 	else if (row->outcome == COMEBACK_NO)
 		c->comeback = COMEBACK_NO;
 }

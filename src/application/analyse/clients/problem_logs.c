@@ -32,10 +32,12 @@ static struct span problem_log_time(const struct findings *f,
 				    const struct application_client *c,
 				    const struct client_problem *p)
 {
+	const struct span absence = problem_absence(c, p);
+
 	if ((p->kind == PROBLEM_NEVER_BACK || p->kind == PROBLEM_NO_FAILOVER) &&
-	    span_ns(c->still))
-		return (struct span){c->still.from_ns - PAUSE_ONSET_SLACK_NS,
-				     c->still.to_ns};
+	    span_ns(absence))
+		return (struct span){absence.from_ns - PAUSE_ONSET_SLACK_NS,
+				     absence.to_ns};
 	if (p->kind == PROBLEM_SKIPPED || p->kind == PROBLEM_UNCHECKED_SEND ||
 	    p->kind == PROBLEM_UNCHECKED_WRITE)
 		return problem_loss_time(f, p);

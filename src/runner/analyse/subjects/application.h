@@ -79,6 +79,8 @@ struct client_problem {
 	uint64_t count;
 	/* how many of them a deployment has caused */
 	uint64_t in_deployment;
+	/* Of a client that did not come back: in which time; empty: in its longest standstill. */
+	struct span absence;
 	/* one of them */
 	struct record_ref example;
 	struct message text;
@@ -194,6 +196,12 @@ static inline uint64_t application_untraced(const struct application *a,
 
 /* Has a client a problem that makes an expectation of this kind fail? */
 bool application_explains(const struct findings *f, const struct expect_plan *x);
+
+static inline struct span problem_absence(const struct application_client *c,
+					  const struct client_problem *p)
+{
+	return span_ns(p->absence) ? p->absence : c->still;
+}
 
 bool client_has_problem(const struct application_client *c, enum problem_kind kind);
 /* It runs on this machine, in a program that is not known. */

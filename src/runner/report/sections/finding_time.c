@@ -54,7 +54,8 @@ struct span problem_time(const struct findings *f, const struct application_clie
 		return time_of_action(f, "replay");
 	if (p->kind == PROBLEM_IGNORES_SIGTERM)
 		return time_of_action(f, "deploy");
-	return problem_fails(p, ANOMALY_NO_RECOVERY) ? c->still : (struct span){0};
+	return problem_fails(p, ANOMALY_NO_RECOVERY) ? problem_absence(c, p)
+						     : (struct span){0};
 }
 
 /* The one whose length was judged. */
