@@ -162,6 +162,96 @@ void leave_group_request(struct strbuf *body, const char *group, const char *mem
 	wire_put_no_tags(body);
 }
 
+/* ---- StreamsGroupHeartbeat, ShareGroupHeartbeat ---- */
+
+static void last_heartbeat_begin(struct strbuf *body, const char *group,
+				 const char *member)
+{
+	constexpr int32_t EPOCH_OF_LEAVING = -1;
+
+	wire_put_str(body, group);
+	wire_put_str(body, member);
+	wire_put_i32(body, EPOCH_OF_LEAVING);
+}
+
+void leave_streams_group_request(struct strbuf *body, const char *group,
+				 const char *member)
+{
+	constexpr int8_t NULL_STRUCT = -1;
+
+	last_heartbeat_begin(body, group, member);
+	wire_put_i32(body, 0);          /* epoch of the endpoints */
+	wire_put_str(body, nullptr);    /* instance */
+	wire_put_str(body, nullptr);    /* rack */
+	wire_put_i32(body, -1);         /* rebalance timeout */
+	wire_put_i8(body, NULL_STRUCT); /* topology */
+	wire_put_null_array(body);      /* active tasks */
+	wire_put_null_array(body);      /* standby tasks */
+	wire_put_null_array(body);      /* warm-up tasks */
+	wire_put_str(body, nullptr);    /* process */
+	wire_put_i8(body, NULL_STRUCT); /* endpoint */
+	wire_put_null_array(body);      /* tags of the client */
+	wire_put_null_array(body);      /* offsets in the changelogs */
+	wire_put_null_array(body);      /* their ends */
+	wire_put_bool(body, false);     /* shut the application down */
+	wire_put_no_tags(body);
+}
+
+static const struct response_field streams_status_fields[] = {
+	FIELD_SKIP(INT8), FIELD_SKIP(TEXT), FIELD_END};
+/* Of a subtopology or a topic. */
+static const struct response_field streams_partitions_fields[] = {
+	FIELD_SKIP(TEXT), FIELD_SKIP(IDS), FIELD_END};
+static const struct response_field streams_endpoint_fields[] = {
+	FIELD_SKIP(TEXT),  /* host */
+	FIELD_SKIP(INT16), /* port */
+	FIELD_SKIP(INT8),  /* 0: these two have no tagged field */
+	FIELD_SKIP_LIST(0, streams_partitions_fields), /* active */
+	FIELD_SKIP_LIST(0, streams_partitions_fields), /* standby */
+	FIELD_END};
+static const struct response_field streams_heartbeat_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD(error_only, error),
+	FIELD_SKIP(TEXT),  /* its text */
+	FIELD_SKIP(TEXT),  /* member */
+	FIELD_SKIP(INT32), /* its epoch */
+	FIELD_SKIP(INT32), /* interval of heartbeats */
+	FIELD_SKIP(INT32), /* acceptable lag */
+	FIELD_SKIP(INT32), /* interval of offsets */
+	FIELD_SKIP_LIST(0, streams_status_fields),
+	FIELD_SKIP_LIST(0, streams_partitions_fields), /* active tasks */
+	FIELD_SKIP_LIST(0, streams_partitions_fields), /* standby tasks */
+	FIELD_SKIP_LIST(0, streams_partitions_fields), /* warm-up tasks */
+	FIELD_SKIP(INT32),                             /* epoch of the endpoints */
+	FIELD_SKIP_LIST(0, streams_endpoint_fields),
+	FIELD_END};
+const struct response streams_heartbeat_response = RESPONSE(
+	STREAMS_GROUP_HEARTBEAT, error_only, streams_heartbeat_fields);
+
+void leave_share_group_request(struct strbuf *body, const char *group, const char *member)
+{
+	last_heartbeat_begin(body, group, member);
+	wire_put_str(body, nullptr); /* rack */
+	wire_put_null_array(body);   /* topics */
+	wire_put_no_tags(body);
+}
+
+static const struct response_field share_partitions_fields[] = {
+	FIELD_SKIP(UUID), FIELD_SKIP(IDS), FIELD_END};
+static const struct response_field share_assignment_fields[] = {
+	FIELD_SKIP_LIST(0, share_partitions_fields), FIELD_END};
+static const struct response_field share_heartbeat_fields[] = {
+	FIELD_SKIP(INT32), /* throttle time */
+	FIELD(error_only, error),
+	FIELD_SKIP(TEXT),  /* its text */
+	FIELD_SKIP(TEXT),  /* member */
+	FIELD_SKIP(INT32), /* its epoch */
+	FIELD_SKIP(INT32), /* interval of heartbeats */
+	FIELD_PART(error_only, error, share_assignment_fields),
+	FIELD_END};
+const struct response share_heartbeat_response = RESPONSE(
+	SHARE_GROUP_HEARTBEAT, error_only, share_heartbeat_fields);
+
 /* ---- OffsetCommit, OffsetFetch ---- */
 
 static const struct response_field commit_partition_fields[] = {

@@ -1,7 +1,7 @@
 /*
  * api_groups.h - consumer groups: FindCoordinator, DeleteGroups, JoinGroup, SyncGroup, LeaveGroup,
- * OffsetCommit, OffsetFetch. All but the first are for the coordinator of the group, others respond with
- * NOT_COORDINATOR.
+ * StreamsGroupHeartbeat, ShareGroupHeartbeat, OffsetCommit, OffsetFetch. All but the first are for the coordinator of the
+ * group, others respond with NOT_COORDINATOR.
  *
  * Owner, threads, failures: response.h. Responses without a struct of their own are read into an int16_t: the error.
  */
@@ -69,6 +69,16 @@ extern const struct response sync_group_response; /* int16_t */
 
 void leave_group_request(struct strbuf *body, const char *group, const char *member);
 extern const struct response leave_group_response; /* int16_t */
+
+/* ---- LeaveGroup is only for classic and consumer groups; a member of the others leaves by a last heartbeat ---- */
+
+void leave_streams_group_request(struct strbuf *body, const char *group,
+				 const char *member);
+extern const struct response streams_heartbeat_response; /* int16_t */
+
+void leave_share_group_request(struct strbuf *body, const char *group,
+			       const char *member);
+extern const struct response share_heartbeat_response; /* int16_t */
 
 /* ---- offsets ---- */
 

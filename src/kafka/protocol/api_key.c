@@ -40,9 +40,11 @@ static const struct kapi_row apis[] = {
 	{"DescribeProducers", KAPI_DESCRIBE_PRODUCERS, 0, 0, 0},
 	{"ConsumerGroupDescribe", KAPI_CONSUMER_GROUP_DESCRIBE, 0, 0, 0},
 	{"DescribeTopicPartitions", KAPI_DESCRIBE_TOPIC_PARTITIONS, 0, 0, 0},
+	{"ShareGroupHeartbeat", KAPI_SHARE_GROUP_HEARTBEAT, 0, 1, 1},
 	{"ShareGroupDescribe", KAPI_SHARE_GROUP_DESCRIBE, 0, 1, 1},
 	{"AddRaftVoter", KAPI_ADD_RAFT_VOTER, 0, 0, 0},
 	{"RemoveRaftVoter", KAPI_REMOVE_RAFT_VOTER, 0, 0, 0},
+	{"StreamsGroupHeartbeat", KAPI_STREAMS_GROUP_HEARTBEAT, 0, 0, 0},
 	{"StreamsGroupDescribe", KAPI_STREAMS_GROUP_DESCRIBE, 0, 0, 0},
 	/* Version 0 has no lag. */
 	{"DescribeShareGroupOffsets", KAPI_DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1, 1},

@@ -1,5 +1,6 @@
 #include "runner/admin/group_eviction.h"
 
+#include "base/truth.h"
 #include "kafka/protocol/api_group_state.h"
 #include "kafka/protocol/api_groups.h"
 #include "runner/admin/admin_wire.h"
@@ -10,51 +11,73 @@ struct eviction_list {
 	size_t len;
 };
 
-/* false: no answer, or the node is not the coordinator. */
-static bool eviction_describe(struct node_query *a, struct queried_node *n, enum kapi api,
-			      const char *group, struct group_description *out)
+/* A group has one of these protocols. Its member ids are enough to remove members, also static ones. */
+static const struct group_protocol {
+	enum kapi describe;
+	void (*leave)(struct strbuf *body, const char *group, const char *member);
+	const struct response *left;
+} group_protocols[] = {
+	{KAPI_DESCRIBE_GROUPS, leave_group_request, &leave_group_response},
+	{KAPI_CONSUMER_GROUP_DESCRIBE, leave_group_request, &leave_group_response},
+	{KAPI_STREAMS_GROUP_DESCRIBE, leave_streams_group_request,
+	 &streams_heartbeat_response},
+	{KAPI_SHARE_GROUP_DESCRIBE, leave_share_group_request, &share_heartbeat_response},
+};
+
+/* Has the group this protocol? Unknown: no answer, or the node is not the coordinator. */
+[[nodiscard]] static enum truth eviction_describe(struct node_query *a,
+						  struct queried_node *n,
+						  const struct group_protocol *p,
+						  const char *group,
+						  struct group_description *out)
 {
 	struct strbuf body = STRBUF_INIT;
 	struct err ignored = {0};
 	struct wire_reader r;
 
+	group_description_release(out);
 	describe_group_request(&body, group);
-	if (node_query_exchange(a, n, api, &body) < 0)
-		return false;
+	if (node_query_exchange(a, n, p->describe, &body) < 0)
+		return n->lacks_request && p != group_protocols ? TRUTH_NO
+								: TRUTH_UNKNOWN;
 	r = kconn_reply(&n->conn);
-	return group_description_read(api, &r, out, &ignored) == 0 &&
-	       out->error == KERR_NONE;
+	if (group_description_read(p->describe, &r, out, &ignored) < 0)
+		return TRUTH_UNKNOWN;
+	if (out->error == KERR_GROUP_ID_NOT_FOUND ||
+	    out->error == KERR_UNSUPPORTED_VERSION || strcmp(out->state, "Dead") == 0)
+		return TRUTH_NO;
+	return out->error == KERR_NONE ? TRUTH_YES : TRUTH_UNKNOWN;
 }
 
-/* The member id is enough, also for static members and for the newer protocol. */
-static bool eviction_remove(struct node_query *a, struct queried_node *n,
-			    const char *group, const char *member)
+[[nodiscard]] static bool eviction_remove(struct node_query *a, struct queried_node *n,
+					  const struct group_protocol *p,
+					  const char *group, const char *member)
 {
 	struct strbuf body = STRBUF_INIT;
 	int16_t error = 0;
 
-	leave_group_request(&body, group, member);
-	return node_query_read(a, n, &leave_group_response, &body, &error) == 0 &&
-	       error == KERR_NONE;
+	p->leave(&body, group, member);
+	return node_query_read(a, n, p->left, &body, &error) == 0 && error == KERR_NONE;
 }
 
 static void eviction_try_group(struct node_query *a, struct queried_node *n,
 			       struct group_eviction *g)
 {
+	const struct group_protocol *p = nullptr;
 	struct group_description d = {0};
+	enum truth has_it = TRUTH_NO;
 
-	g->is_done = eviction_describe(a, n, KAPI_DESCRIBE_GROUPS, g->group, &d);
-	if (g->is_done && strcmp(d.state, "Dead") == 0) {
-		group_description_release(&d);
-		/* An error means that there is no such group of the newer protocol either. */
-		(void)eviction_describe(a, n, KAPI_CONSUMER_GROUP_DESCRIBE, g->group, &d);
-		g->is_done = n->conn.state == KCONN_READY;
+	for (size_t i = 0; has_it == TRUTH_NO && i < ARRAY_LEN(group_protocols); i++) {
+		p = &group_protocols[i];
+		has_it = eviction_describe(a, n, p, g->group, &d);
 	}
+	g->is_done = has_it != TRUTH_UNKNOWN;
 	g->has_static_member = d.has_static_member;
 	for (size_t i = 0; g->is_done && i < d.client_ids.len; i++) {
 		if (!text_list_has(&g->client_ids, d.client_ids.items[i].value))
 			continue;
-		g->is_done = eviction_remove(a, n, g->group, d.client_ids.items[i].key);
+		g->is_done = eviction_remove(a, n, p, g->group,
+					     d.client_ids.items[i].key);
 		g->removed += g->is_done;
 	}
 	group_description_release(&d);

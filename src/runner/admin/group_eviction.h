@@ -1,5 +1,5 @@
 /*
- * group_eviction.h - removes dead members from consumer groups, so that the groups do not wait for their sessions.
+ * group_eviction.h - removes dead members from groups of any protocol, so that these do not wait for their sessions.
  *
  * Owner and thread: the caller's. Fails: never; what was not possible in time is left undone.
  */

@@ -46,6 +46,8 @@ static const struct response *const messages[] = {
 	&offsets_of_groups_response,
 	&all_acls_response,
 	&all_quotas_response,
+	&streams_heartbeat_response,
+	&share_heartbeat_response,
 };
 
 static const enum kapi descriptions[] = {KAPI_CONSUMER_GROUP_DESCRIBE,
