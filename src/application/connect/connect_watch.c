@@ -140,6 +140,7 @@ static void connect_record(struct connect_watch *w, struct connector_status *s,
 	else
 		old = GROW(w->known.at, w->known.len);
 	*old = *s;
+	old->since_ns = at_ns;
 	(void)pthread_mutex_unlock(&w->lock);
 	*s = (struct connector_status){.name = xstrdup(old->name)};
 }
@@ -266,8 +267,7 @@ static void connect_describe(const struct connector_status *s, struct strbuf *ou
 		strbuf_addf(out, " (%s)", cause);
 }
 
-bool connect_watch_find(struct connect_watch *w, enum connector_state state,
-			struct strbuf *out)
+bool connect_watch_find(struct connect_watch *w, connector_test *is, struct strbuf *out)
 {
 	bool is_found = false;
 
@@ -275,7 +275,7 @@ bool connect_watch_find(struct connect_watch *w, enum connector_state state,
 		return false;
 	(void)pthread_mutex_lock(&w->lock);
 	for (size_t i = 0; i < w->known.len && !is_found; i++) {
-		is_found = w->known.at[i].state == state;
+		is_found = is(&w->known.at[i], clock_now(w->clock));
 		if (is_found)
 			connect_describe(&w->known.at[i], out);
 	}

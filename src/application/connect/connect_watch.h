@@ -23,8 +23,8 @@ void connect_watch_stop(struct connect_watch *w);
 /* Has this worker ever responded, also with a refusal? */
 bool connect_watch_has_reached(struct connect_watch *w, const struct node *worker);
 
-/* Appends "connector NAME" for the first one in this state, with the cause of a failure. False: there is none. */
-bool connect_watch_find(struct connect_watch *w, enum connector_state state,
-			struct strbuf *out);
+/* Appends "connector NAME" for the first one that passes the test, with the cause of a failure. False: there is none. */
+typedef bool connector_test(const struct connector_status *s, int64_t now_ns);
+bool connect_watch_find(struct connect_watch *w, connector_test *is, struct strbuf *out);
 
 #endif

@@ -102,7 +102,7 @@ static struct connector_status rest_read_status(const char *name, const json_t *
 		rest_add_part(&s, json_array_get(tasks, i));
 	rest_add_part(&s, json_object_get(status, "connector"));
 	if (s.state == CONNECTOR_RUNNING && !json_array_size(tasks))
-		s.state = CONNECTOR_UNASSIGNED;
+		s.state = CONNECTOR_IDLE;
 	return s;
 }
 

@@ -155,7 +155,7 @@ static const struct json_row connector_span_rows[] = {
 	{"from_ns", VALUE_AT(struct connector_span, when.from_ns), NULL},
 	{"state",
 	 VALUE_BY(struct connector_span, status.state, "s", connector_state_json),
-	 "running, paused, unassigned, failed or unknown"},
+	 "running, idle, paused, unassigned, failed or unknown"},
 	{"trace", VALUE_AT(struct connector_span, status.trace), NULL},
 	JSON_ROW_END,
 };

@@ -53,10 +53,15 @@ int running_await_connect(struct running_scenario *r, struct err *e)
 
 bool running_connectors_have_started(struct running_scenario *r, struct strbuf *seen)
 {
-	if (!connect_watch_find(application_of(r)->connect, CONNECTOR_UNASSIGNED, seen))
+	if (!connect_watch_find(application_of(r)->connect, connector_is_starting, seen))
 		return true;
 	strbuf_addstr(seen, " is starting");
 	return false;
+}
+
+static bool connector_has_failed(const struct connector_status *s, UNUSED int64_t now_ns)
+{
+	return s->state == CONNECTOR_FAILED;
 }
 
 int running_check_connectors(struct running_scenario *r, struct err *e)
@@ -64,7 +69,7 @@ int running_check_connectors(struct running_scenario *r, struct err *e)
 	SCOPED(strbuf_release) struct strbuf which = STRBUF_INIT;
 	int rc = 0;
 
-	if (connect_watch_find(application_of(r)->connect, CONNECTOR_FAILED, &which))
+	if (connect_watch_find(application_of(r)->connect, connector_has_failed, &which))
 		rc = err_set(e, CODE_REHEARSAL_FAILED,
 			     "%s has failed; correct its configuration",
 			     strbuf_text(&which));

@@ -5,6 +5,7 @@
 
 static const char *const connector_state_names[] = {[CONNECTOR_UNKNOWN] = "unknown",
 						    [CONNECTOR_RUNNING] = "running",
+						    [CONNECTOR_IDLE] = "idle",
 						    [CONNECTOR_PAUSED] = "paused",
 						    [CONNECTOR_UNASSIGNED] = "unassigned",
 						    [CONNECTOR_FAILED] = "failed"};
@@ -20,6 +21,15 @@ void connector_status_release(struct connector_status *s)
 	free(s->trace);
 	free(s->retries);
 	*s = (struct connector_status){0};
+}
+
+bool connector_is_starting(const struct connector_status *s, int64_t now_ns)
+{
+	/* Its first tasks need a rebalance of the workers. */
+	constexpr int64_t FIRST_TASK_NS = 10 * NS_PER_S;
+
+	return s->state == CONNECTOR_UNASSIGNED ||
+	       (s->state == CONNECTOR_IDLE && now_ns - s->since_ns < FIRST_TASK_NS);
 }
 
 struct fact connector_status_to_fact(const struct connector_status *s)

@@ -13,6 +13,8 @@ enum connector_state {
 	/* No worker responded, or none knows it. */
 	CONNECTOR_UNKNOWN,
 	CONNECTOR_RUNNING,
+	/* It runs, and has no task: not yet, or because it has nothing to copy. */
+	CONNECTOR_IDLE,
 	CONNECTOR_PAUSED,
 	/* A task has no worker, or is being started. */
 	CONNECTOR_UNASSIGNED,
@@ -27,6 +29,8 @@ struct connector_status {
 	char *name;
 	bool is_sink;
 	enum connector_state state;
+	/* when that was first reported; only while the run lasts */
+	int64_t since_ns;
 	/* The rest is of CONNECTOR_FAILED; unknown texts are NULL or empty. */
 	/* its first failed task */
 	int task;
@@ -38,6 +42,10 @@ struct connector_status {
 	bool tolerates_errors;
 };
 void connector_status_release(struct connector_status *s);
+
+/* Is a task of it still to be expected? */
+[[nodiscard]] bool connector_is_starting(const struct connector_status *s,
+					 int64_t now_ns);
 
 struct fact connector_status_to_fact(const struct connector_status *s);
 /* False: it is another fact. */

@@ -196,7 +196,8 @@ static bool failure_was_mended(const struct findings *f,
 	struct span untouched = {failure->when.from_ns,
 				 workers_next_touched_ns(f, failure->when.from_ns)};
 
-	return connector_time_in(c, CONNECTOR_RUNNING, untouched) > 0;
+	return connector_time_in(c, CONNECTOR_RUNNING, untouched) > 0 ||
+	       connector_time_in(c, CONNECTOR_IDLE, untouched) > 0;
 }
 
 /* A worker that has just started still reports the failure of its predecessor. */

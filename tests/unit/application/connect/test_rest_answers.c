@@ -24,7 +24,8 @@ static const struct {
 	int task;
 } states[] = {
 	{"RUNNING", "{\"id\":0,\"state\":\"RUNNING\"}", CONNECTOR_RUNNING, 0},
-	{"RUNNING", "", CONNECTOR_UNASSIGNED, 0},
+	{"RUNNING", "", CONNECTOR_IDLE, 0},
+	{"UNASSIGNED", "", CONNECTOR_UNASSIGNED, 0},
 	{"RUNNING", "{\"id\":0,\"state\":\"RESTARTING\"}", CONNECTOR_UNASSIGNED, 0},
 	{"STOPPED", "", CONNECTOR_PAUSED, 0},
 	{"RUNNING",
@@ -49,6 +50,18 @@ LOOP_TEST(a_connector_has_the_worst_state_of_its_parts_also_when_read_back,
 		ck_assert_int_eq(back.task, states[_i].task);
 	connector_status_release(&back);
 	fact_release(&fact);
+	connector_statuses_release(&all);
+}
+
+TEST(a_connector_without_tasks_is_starting_only_for_some_seconds)
+{
+	struct connector_statuses all = read_one("RUNNING", "");
+
+	all.at->since_ns = 100 * NS_PER_S;
+	ck_assert(connector_is_starting(all.at, 102 * NS_PER_S));
+	ck_assert(!connector_is_starting(all.at, 115 * NS_PER_S));
+	all.at->state = CONNECTOR_UNASSIGNED;
+	ck_assert(connector_is_starting(all.at, 115 * NS_PER_S));
 	connector_statuses_release(&all);
 }
 
