@@ -128,8 +128,4 @@ void find_poisoned_connectors(const struct findings *f, struct application *a);
 /* After find_client_returns(): a failure takes the place of what the silence of its clients has shown. */
 void find_failed_connectors(const struct findings *f, struct application *a);
 
-/* For how much of `s` it had this state. */
-int64_t connector_time_in(const struct connector_finding *c, enum connector_state state,
-			  struct span s);
-
 #endif

@@ -36,6 +36,8 @@ struct connect_watch {
 	struct web_client *client;
 	struct connect_worker *workers;
 	size_t n_workers;
+	/* The service that last had each HOST:PORT, which is the id of a worker. It stays when the worker is down. */
+	struct pair_list services;
 	pthread_t thread;
 	bool has_thread;
 	atomic_bool stop;
@@ -118,7 +120,12 @@ static bool connect_is_news(const struct connect_watch *w,
 {
 	const struct connector_status *old = connector_statuses_find(&w->known, s->name);
 
-	return !old || old->state != s->state;
+	if (!old || old->state != s->state || old->workers.len != s->workers.len)
+		return true;
+	for (size_t i = 0; i < s->workers.len; i++)
+		if (!text_list_has(&old->workers, s->workers.items[i]))
+			return true;
+	return false;
 }
 
 /* Takes the status. */
@@ -145,6 +152,19 @@ static void connect_record(struct connect_watch *w, struct connector_status *s,
 	*s = (struct connector_status){.name = xstrdup(old->name)};
 }
 
+static void worker_note_ids(struct connect_watch *w, const struct connect_worker *worker)
+{
+	const struct text_list *hosts = request_service_hosts(worker->address);
+
+	for (size_t i = 0; i < hosts->len; i++) {
+		SCOPED(text_free)
+		char *id = xasprintf("%s:%d", hosts->items[i],
+				     worker->node->connect_port);
+
+		pair_list_set(&w->services, id, worker->node->name);
+	}
+}
+
 /* All workers of a group report the same connectors, so the first one that has a connector counts. */
 static void connect_ask_worker(struct connect_watch *w, struct connect_worker *worker,
 			       struct connector_statuses *now)
@@ -153,8 +173,10 @@ static void connect_ask_worker(struct connect_watch *w, struct connect_worker *w
 	int64_t at_ns = clock_now(w->clock);
 	size_t from = now->len;
 
+	worker_note_ids(w, worker);
 	if (answer)
-		(void)rest_read_statuses(strbuf_text(answer), answer->len, now);
+		(void)rest_read_statuses(strbuf_text(answer), answer->len, &w->services,
+					 now);
 	for (size_t i = from; i < now->len; i++) {
 		if (!connect_is_news(w, &now->at[i]))
 			continue;
@@ -243,6 +265,7 @@ void connect_watch_stop(struct connect_watch *w)
 		request_service_free(w->workers[i].address);
 	web_client_free(w->client);
 	connector_statuses_release(&w->known);
+	pair_list_release(&w->services);
 	(void)pthread_mutex_destroy(&w->lock);
 	free(w->workers);
 	free(w);

@@ -91,7 +91,8 @@ static void rest_add_part(struct connector_status *s, const json_t *part)
 	s->trace = rest_shorten_trace(rest_text(part, "trace"));
 }
 
-static struct connector_status rest_read_status(const char *name, const json_t *status)
+static struct connector_status rest_read_status(const char *name, const json_t *status,
+						const struct pair_list *services)
 {
 	const json_t *tasks = json_object_get(status, "tasks");
 	struct connector_status s = {
@@ -103,10 +104,17 @@ static struct connector_status rest_read_status(const char *name, const json_t *
 	rest_add_part(&s, json_object_get(status, "connector"));
 	if (s.state == CONNECTOR_RUNNING && !json_array_size(tasks))
 		s.state = CONNECTOR_IDLE;
+	for (size_t i = 0; s.state == CONNECTOR_RUNNING && i < json_array_size(tasks);
+	     i++)
+		text_list_add_once(
+			&s.workers,
+			pair_list_get(services,
+				      rest_text(json_array_get(tasks, i), "worker_id")));
 	return s;
 }
 
-bool rest_read_statuses(const char *json, size_t len, struct connector_statuses *all)
+bool rest_read_statuses(const char *json, size_t len, const struct pair_list *services,
+			struct connector_statuses *all)
 {
 	json_t *root = json_loadb(json, len, 0, NULL), *value;
 	bool is_answer = json_is_object(root);
@@ -118,7 +126,8 @@ bool rest_read_statuses(const char *json, size_t len, struct connector_statuses 
 		if (json_is_object(status) && all->len < CONNECTORS_MAX &&
 		    strlen(name) <= CONNECT_NAME_MAX &&
 		    !connector_statuses_find(all, name))
-			*GROW(all->at, all->len) = rest_read_status(name, status);
+			*GROW(all->at, all->len) = rest_read_status(name, status,
+								    services);
 	}
 	json_decref(root);
 	return is_answer;

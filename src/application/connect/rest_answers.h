@@ -19,8 +19,10 @@ void connector_statuses_release(struct connector_statuses *all);
 struct connector_status *connector_statuses_find(const struct connector_statuses *all,
 						 const char *name);
 
-/* GET /connectors?expand=status. Adds the connectors that `all` lacks. False: it is no such answer. */
-bool rest_read_statuses(const char *json, size_t len, struct connector_statuses *all);
+/* GET /connectors?expand=status. Adds the connectors that `all` lacks. `services`: by the ids of workers.
+ * False: it is no such answer. */
+bool rest_read_statuses(const char *json, size_t len, const struct pair_list *services,
+			struct connector_statuses *all);
 
 /* GET /connectors/NAME/config. Returns its `connector.class`, or NULL. Caller frees. */
 char *rest_read_class(const char *config);

@@ -184,12 +184,7 @@ static bool if_tolerates_errors(const struct fix_case *c)
 
 static bool if_task_had_no_worker(const struct fix_case *c)
 {
-	const struct application_client *client = c->application;
-
-	return client->connector && span_ns(client->still) &&
-	       2 * connector_time_in(client->connector, CONNECTOR_UNASSIGNED,
-				     client->still) >
-		       span_ns(client->still);
+	return c->application->lacked_worker;
 }
 
 static struct message say_connector_retries(const struct fix_case *c)

@@ -6,6 +6,7 @@
 #ifndef MODEL_RUN_CONNECTOR_H
 #define MODEL_RUN_CONNECTOR_H
 
+#include "base/lists.h"
 #include "model/run/fact.h"
 
 /* Of a connector together with its tasks: the last of these that one of them has. */
@@ -31,6 +32,8 @@ struct connector_status {
 	enum connector_state state;
 	/* when that was first reported; only while the run lasts */
 	int64_t since_ns;
+	/* Of CONNECTOR_RUNNING: the services that its tasks are said to run in, as far as these are known. */
+	struct text_list workers;
 	/* The rest is of CONNECTOR_FAILED; unknown texts are NULL or empty. */
 	/* its first failed task */
 	int task;

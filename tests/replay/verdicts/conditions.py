@@ -78,6 +78,10 @@ def always(run: Run, client: Json, problem: Json) -> bool:
     return True
 
 
+def connector_unassigned(run: Run, client: Json, problem: Json) -> bool:
+    return any(s["state"] == "unassigned" for c in run.results["application"]["connectors"] for s in c["states"])
+
+
 def connector_failed(run: Run, client: Json, problem: Json) -> bool:
     return any(s["state"] == "failed" for c in run.results["application"]["connectors"] for s in c["states"])
 
@@ -116,6 +120,7 @@ OF_PROBLEM: dict[str, tuple[str, Condition]] = {
     "unlogged-stop": ("never-back", lambda run, c, p: not p["log"]),
     "restart-tasks": ("never-back", lambda run, c, p: any((x["client_id"] or "").startswith("connector-") for x in run.captured(c))),
     "connector-retries": ("never-back crash", connector_failed),
+    "reassign-sooner": ("never-back", connector_unassigned),
     "list-brokers": ("one-bootstrap", always),
     "set-aside": ("poison", lambda run, c, p: run.did("poison")),
     "keep-data": ("emptied-store", always),

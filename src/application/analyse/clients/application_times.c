@@ -1,5 +1,6 @@
 #include "application/analyse/clients/application_times.h"
 
+#include "base/str.h"
 #include "model/plan/action.h"
 #include "runner/analyse/common/faults.h"
 
@@ -86,23 +87,32 @@ int64_t client_restarted_ns(const struct findings *f, const struct application_c
 	return last;
 }
 
-static bool event_starts_service(const struct event *e, int32_t service)
+static bool event_is_of_service(const struct event *e, int32_t service, const char *word)
 {
-	return e->kind == EVENT_ENGINE && e->node == service && e->name &&
-	       strcmp(e->name, "start") == 0;
+	return e->kind == EVENT_ENGINE && e->node == service && str_is(e->name, word);
+}
+
+int64_t service_next_event_ns(const struct findings *f, int32_t service, const char *word,
+			      int64_t after_ns)
+{
+	const struct timeline *t = &f->run->timeline;
+
+	for (size_t i = 0; i < t->len; i++)
+		if (t->at[i].at_ns > after_ns &&
+		    event_is_of_service(&t->at[i], service, word))
+			return t->at[i].at_ns;
+	return NOT_ENDED;
 }
 
 /* A start ends it, whoever has asked for that. */
 static struct span service_downtime(const struct findings *f,
 				    const struct action_finding *a, int32_t service)
 {
-	const struct timeline *t = &f->run->timeline;
 	struct span down = fault_downtime(f, a, service);
 
-	for (size_t i = 0; i < t->len && t->at[i].at_ns < down.to_ns; i++)
-		if (t->at[i].at_ns > down.from_ns &&
-		    event_starts_service(&t->at[i], service))
-			down.to_ns = t->at[i].at_ns;
+	if (span_ns(down))
+		down.to_ns = ns_min(down.to_ns, service_next_event_ns(f, service, "start",
+								      down.from_ns));
 	return down;
 }
 
@@ -141,7 +151,7 @@ int64_t client_started_ns(const struct findings *f, const struct application_cli
 	if (p && p->n_spans)
 		return p->spans[0].from_ns;
 	for (size_t i = 0; i < t->len && t->at[i].at_ns < connected_ns; i++)
-		if (event_starts_service(&t->at[i], c->service))
+		if (event_is_of_service(&t->at[i], c->service, "start"))
 			at = t->at[i].at_ns;
 	return at;
 }

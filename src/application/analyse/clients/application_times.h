@@ -13,6 +13,10 @@
 /* The node's time without an answer that includes the instant; empty: it was up. */
 struct span node_absence_at(const struct findings *f, int32_t node, int64_t at_ns);
 
+/* When Docker next reported this of the service: "start", "die". NOT_ENDED: it did not. */
+[[nodiscard]] int64_t service_next_event_ns(const struct findings *f, int32_t service,
+					    const char *word, int64_t after_ns);
+
 /* The same for a program that ended then: a client whose program is unknown must have lost a connection with it. */
 bool client_ended_with(const struct application_client *c, const char *program,
 		       int64_t at_ns);

@@ -355,6 +355,7 @@ static void client_judge_absence(struct application_client *c, struct absence_ca
 
 	if (c->is_poisoned && x.span.from_ns < findings_poison_ns(x.f))
 		x.span.to_ns = ns_min(x.span.to_ns, findings_poison_ns(x.f));
+	x.may_be_idle &= !client_lacked_worker(c, x.span);
 	ending = absence_ending_span(&x);
 	x.exit = client_exit_in(x.f, c, ending);
 	x.finished_ns = client_finished_ns(x.f, c, ending);
@@ -369,6 +370,8 @@ static void client_judge_absence(struct application_client *c, struct absence_ca
 				 .session_ns = client_session_ns(c)});
 	while (RULE_PASSES(x.f, row, &x))
 		row++;
+	c->lacked_worker |= row->outcome == COMEBACK_NO &&
+			    client_lacked_worker(c, x.span);
 	if (row->outcome == COMEBACK_UNKNOWN)
 		client_set_doubt(c, row->say(&x));
 	else if (row->outcome == COMEBACK_NO && row->say)
@@ -430,7 +433,11 @@ static void client_judge_last_parts(struct application_client *c, struct absence
 		client_judge_absence(c, x);
 	}
 	if (down.to_ns >= x.f->end_ns) {
-		if (x.group) /* It has no other member that could have come back. */
+		x.span = (struct span){down.from_ns, x.f->end_ns};
+		/* Another worker of Connect could have taken the task. */
+		if (client_lacked_worker(c, x.span))
+			client_judge_absence(c, x);
+		else if (x.group) /* It has no other member that could have come back. */
 			client_set_doubt(c, say_not_seen(&x));
 	} else if (down.from_ns > restarted_ns && down.to_ns > first_end_ns) {
 		x.span = (struct span){down.to_ns,

@@ -28,6 +28,10 @@ void client_set_doubt(struct application_client *c, struct message why);
 void client_judge_bootstrap(const struct findings *f, const struct application *a,
 			    struct application_client *c);
 
+/* connectors.c: is it a task whose connector was unassigned for most of that time, and at its end? */
+[[nodiscard]] bool client_lacked_worker(const struct application_client *c,
+					struct span s);
+
 /* client_exits.c: for an exit with an error. */
 void application_judge_exit(const struct findings *f, struct application *a,
 			    const struct exit_finding *x);

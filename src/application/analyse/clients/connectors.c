@@ -10,21 +10,29 @@ enum { TRACE_LINE_CHARS = 300 };
 
 /* ---- states ---- */
 
+/* From `at_ns` on this holds, instead of what was expected for that time. Takes the status. */
 static void connectors_add(struct application *a, struct connector_status status,
 			   int64_t at_ns)
 {
-	struct connector_finding *c = NULL;
+	struct connector_finding *c = nullptr;
 
 	for (size_t i = 0; i < a->n_connectors; i++)
 		if (strcmp(a->connectors[i].name, status.name) == 0)
 			c = &a->connectors[i];
-	if (c) {
-		c->spans[c->n_spans - 1].when.to_ns = at_ns;
-	} else {
+	if (!c)
 		c = GROW(a->connectors, a->n_connectors);
-		*c = (struct connector_finding){.name = status.name};
-	}
-	*GROW(c->spans, c->n_spans) = (struct connector_span){{at_ns, NOT_ENDED}, status};
+	while (c->n_spans && c->spans[c->n_spans - 1].when.from_ns >= at_ns)
+		connector_status_release(&c->spans[--c->n_spans].status);
+	if (c->n_spans && c->spans[c->n_spans - 1].status.state == status.state)
+		connector_status_release(&status);
+	else
+		*GROW(c->spans, c->n_spans) = (struct connector_span){{.from_ns = at_ns},
+								      status};
+	if (c->n_spans > 1)
+		c->spans[c->n_spans - 2].when.to_ns =
+			c->spans[c->n_spans - 1].when.from_ns;
+	c->spans[c->n_spans - 1].when.to_ns = NOT_ENDED;
+	c->name = c->spans->status.name;
 }
 
 /* `task` may be NULL. */
@@ -45,6 +53,82 @@ static bool client_is_task_of(const struct application_client *c, const char *co
 	return is;
 }
 
+/* A worker that returns may have to wait for its tasks, and their states do not show when it gets them. Their clients do. */
+static int64_t tasks_return_ns(const struct findings *f, const struct application *a,
+			       const char *connector, int32_t worker, int64_t died_ns)
+{
+	int64_t back_ns = NOT_ENDED;
+	bool was_seen = false;
+
+	for (size_t i = 0; i < a->n_clients; i++) {
+		const struct application_client *c = &a->clients[i];
+
+		if (c->service != worker || !client_is_task_of(c, connector, nullptr))
+			continue;
+		for (size_t k = 0; k < c->seen->n_connections; k++)
+			if (c->seen->connections[k].opened_ns > died_ns)
+				back_ns = ns_min(back_ns,
+						 c->seen->connections[k].opened_ns);
+			else
+				was_seen = true;
+	}
+	return was_seen ? back_ns : service_next_event_ns(f, worker, "start", died_ns);
+}
+
+/* The times in which the status is wrong: a worker that dies writes none, and the others repeat that its tasks run. */
+static struct spans tasks_lost_times(const struct findings *f,
+				     const struct application *a,
+				     const struct connector_status *s)
+{
+	struct spans lost = {0};
+
+	for (size_t i = 0; i < s->workers.len; i++) {
+		const struct node *n = topology_any_by_name(&f->run->header.topology,
+							    s->workers.items[i]);
+		int64_t died_ns = 0;
+
+		while (n && (died_ns = service_next_event_ns(f, n->id, "die", died_ns)) <
+				    f->end_ns)
+			*GROW(lost.at, lost.len) = (struct span){
+				died_ns, tasks_return_ns(f, a, s->name, n->id, died_ns)};
+	}
+	spans_join(&lost);
+	return lost;
+}
+
+static void connectors_add_state(struct application *a, const struct fact *note,
+				 enum connector_state state, int64_t at_ns)
+{
+	struct connector_status status;
+
+	if (at_ns == NOT_ENDED || !connector_status_from_fact(note, &status))
+		return;
+	status.state = state;
+	connectors_add(a, status, at_ns);
+}
+
+static void connectors_add_note(const struct findings *f, struct application *a,
+				const struct event *ev)
+{
+	struct connector_status status;
+	struct spans lost;
+
+	if (ev->kind != EVENT_NOTE || !connector_status_from_fact(&ev->fact, &status))
+		return;
+	lost = tasks_lost_times(f, a, &status);
+	connectors_add(a, status, ev->at_ns);
+	for (size_t i = 0; i < lost.len; i++) {
+		struct span s = span_within(lost.at[i],
+					    (struct span){ev->at_ns, NOT_ENDED});
+
+		if (!span_ns(s))
+			continue;
+		connectors_add_state(a, &ev->fact, CONNECTOR_UNASSIGNED, s.from_ns);
+		connectors_add_state(a, &ev->fact, CONNECTOR_RUNNING, s.to_ns);
+	}
+	free(lost.at);
+}
+
 static void connectors_add_unseen(const struct findings *f, struct application *a)
 {
 	const struct run_header *h = &f->run->header;
@@ -60,13 +144,8 @@ static void connectors_add_unseen(const struct findings *f, struct application *
 
 void find_connectors(const struct findings *f, struct application *a)
 {
-	const struct timeline *t = &f->run->timeline;
-	struct connector_status status;
-
-	for (size_t i = 0; i < t->len; i++)
-		if (t->at[i].kind == EVENT_NOTE &&
-		    connector_status_from_fact(&t->at[i].fact, &status))
-			connectors_add(a, status, t->at[i].at_ns);
+	for (size_t i = 0; i < f->run->timeline.len; i++)
+		connectors_add_note(f, a, &f->run->timeline.at[i]);
 	for (size_t i = 0; i < a->n_clients; i++)
 		for (size_t k = 0; k < a->n_connectors; k++)
 			if (client_is_task_of(&a->clients[i], a->connectors[k].name,
@@ -85,8 +164,8 @@ void connectors_release(struct application *a)
 	free(a->connectors);
 }
 
-int64_t connector_time_in(const struct connector_finding *c, enum connector_state state,
-			  struct span s)
+static int64_t connector_time_in(const struct connector_finding *c,
+				 enum connector_state state, struct span s)
 {
 	int64_t ns = 0;
 
@@ -94,6 +173,15 @@ int64_t connector_time_in(const struct connector_finding *c, enum connector_stat
 		if (c->spans[i].status.state == state)
 			ns += span_ns(span_within(c->spans[i].when, s));
 	return ns;
+}
+
+bool client_lacked_worker(const struct application_client *c, struct span s)
+{
+	const struct span end = {s.to_ns - 1, s.to_ns};
+
+	return c->connector &&
+	       connector_time_in(c->connector, CONNECTOR_UNASSIGNED, end) &&
+	       2 * connector_time_in(c->connector, CONNECTOR_UNASSIGNED, s) > span_ns(s);
 }
 
 /* ---- failures ---- */

@@ -115,6 +115,8 @@ struct application_client {
 	enum framework framework;
 	/* The connector whose task it is, if a worker has reported that; else NULL. */
 	const struct connector_finding *connector;
+	/* It did not come back while that was unassigned. */
+	bool lacked_worker;
 	/* its longest standstill, without the time that kchaos kept it down; empty: none */
 	struct span still;
 	enum comeback comeback;

@@ -21,6 +21,7 @@ struct request_service {
 	/* the container of kchaos; without id: it does not run in a container */
 	struct container_state self;
 	char *address; /* the last address; NULL: none */
+	struct text_list hosts;
 	bool is_sure;
 	bool is_running; /* when it was last inspected */
 };
@@ -42,6 +43,7 @@ void request_service_free(struct request_service *s)
 		return;
 	engine_close(s->engine);
 	container_state_release(&s->self);
+	text_list_release(&s->hosts);
 	free(s->address);
 	free(s);
 }
@@ -135,6 +137,25 @@ static bool connect_engine(struct request_service *s, int64_t timeout_ms)
 	return s->engine != NULL;
 }
 
+static void note_hosts(struct request_service *s, const struct container_state *state)
+{
+	text_list_release(&s->hosts);
+	if (!state->running)
+		return;
+	text_list_add(&s->hosts, s->node->name);
+	text_list_add_once(&s->hosts, state->name);
+	text_list_add_once(&s->hosts, state->hostname);
+	for (size_t i = 0; i < state->n_networks; i++) {
+		text_list_add_once(&s->hosts, state->networks[i].ipv4);
+		text_list_copy(&s->hosts, &state->networks[i].aliases);
+	}
+}
+
+const struct text_list *request_service_hosts(const struct request_service *s)
+{
+	return &s->hosts;
+}
+
 const char *request_service_find(struct request_service *s, int64_t timeout_ns)
 {
 	const struct host *h = topology_host(s->topology, s->node);
@@ -158,6 +179,7 @@ const char *request_service_find(struct request_service *s, int64_t timeout_ns)
 					       s->port);
 		s->is_sure = s->address != NULL;
 		s->is_running = state.running && !state.restarting;
+		note_hosts(s, &state);
 	}
 	return s->address;
 }

@@ -27,6 +27,10 @@ void request_service_free(struct request_service *s); /* NULL is fine */
  * address is unknown, for at most `timeout_ns`. */
 const char *request_service_find(struct request_service *s, int64_t timeout_ns);
 
+/* The names and addresses by which other containers reach it, as of the last look-up; none if it did not run. */
+[[nodiscard]] const struct text_list *request_service_hosts(
+	const struct request_service *s);
+
 /* To be called after a request without a response: the address may have changed. */
 void request_service_doubt(struct request_service *s);
 

@@ -5,6 +5,11 @@
 #include "base/strbuf.h"
 #include "unit.h"
 
+static char worker_id[] = "10.0.0.2:8083", other_id[] = "two:8083", one[] = "one",
+	    two[] = "two";
+static struct text_pair ids[] = {{worker_id, one}, {other_id, two}};
+static const struct pair_list services = {ids, ARRAY_LEN(ids)};
+
 static struct connector_statuses read_one(const char *connector, const char *tasks)
 {
 	char *json = xasprintf(
@@ -12,7 +17,7 @@ static struct connector_statuses read_one(const char *connector, const char *tas
 		connector, tasks);
 	struct connector_statuses all = {0};
 
-	ck_assert(rest_read_statuses(json, strlen(json), &all));
+	ck_assert(rest_read_statuses(json, strlen(json), &services, &all));
 	ck_assert_uint_eq(all.len, 1);
 	free(json);
 	return all;
@@ -65,6 +70,23 @@ TEST(a_connector_without_tasks_is_starting_only_for_some_seconds)
 	connector_statuses_release(&all);
 }
 
+TEST(the_services_of_running_tasks_are_recorded_once_each)
+{
+	struct connector_statuses all = read_one(
+		"RUNNING",
+		"{\"state\":\"RUNNING\",\"worker_id\":\"two:8083\"},{\"state\":\"RUNNING\",\"worker_id\":\"foreign:8083\"},"
+		"{\"state\":\"RUNNING\",\"worker_id\":\"10.0.0.2:8083\"},{\"state\":\"RUNNING\",\"worker_id\":\"two:8083\"}");
+	struct fact fact = connector_status_to_fact(all.at);
+	struct connector_status back;
+
+	ck_assert(connector_status_from_fact(&fact, &back));
+	ck_assert_uint_eq(back.workers.len, 2);
+	ck_assert(text_list_has(&back.workers, one) && text_list_has(&back.workers, two));
+	connector_status_release(&back);
+	fact_release(&fact);
+	connector_statuses_release(&all);
+}
+
 TEST(a_long_trace_keeps_its_head_and_its_root)
 {
 	struct strbuf task = STRBUF_INIT;
@@ -93,7 +115,7 @@ TEST(other_answers_give_no_connector)
 	struct connector_statuses all = {0};
 
 	for (size_t i = 0; i < ARRAY_LEN(answers); i++)
-		(void)rest_read_statuses(answers[i], strlen(answers[i]), &all);
+		(void)rest_read_statuses(answers[i], strlen(answers[i]), &services, &all);
 	ck_assert_uint_eq(all.len, 0);
 }
 

@@ -1031,3 +1031,122 @@ LOOP_TEST(the_reader_of_a_retry_topic_may_sleep_for_its_poll_interval, 2)
 	assert_problems(_i ? "api: never-back" : "");
 	assert_recovered(_i ? VERDICT_FAIL : VERDICT_INCONCLUSIVE);
 }
+
+/* ---- a task of Connect, whose worker `api` is killed at 50 s while the worker `worker` goes on ---- */
+
+static struct event task_events[5];
+
+static void add_engine_event(char *word, double at_s)
+{
+	task_events[run.timeline.len++] = (struct event){
+		.kind = EVENT_ENGINE, .at_ns = AT(at_s), .node = api_id, .name = word};
+}
+
+/* `service` nullptr: not recorded, as in older runs. */
+static void report_task_in(char *service, double at_s)
+{
+	struct connector_status s = {.name = orders,
+				     .state = CONNECTOR_RUNNING,
+				     .workers = {&service, service ? 1 : 0}};
+
+	task_events[run.timeline.len++] = (struct event){
+		.kind = EVENT_NOTE,
+		.at_ns = AT(at_s),
+		.fact = connector_status_to_fact(&s)};
+}
+
+static void kill_worker_of_task(char *reported_service)
+{
+	static char id[] = "connector-producer-orders-0", die[] = "die";
+
+	run.timeline = (struct timeline){.at = task_events};
+	clients[0].client_id = id;
+	clients[0].last_success_ns = clients[0].last_request_ns = AT(50);
+	report_task_in(reported_service, 8);
+	add_action(kill_kind, &api_id, 50);
+	add_engine_event(die, 50);
+}
+
+static void start_worker_of_task(void)
+{
+	add_action(start_kind, &api_id, 55);
+	add_engine_event(start_kind, 55);
+}
+
+/* "8 running, 50 unassigned" */
+static void assert_connector(const char *want)
+{
+	SCOPED(strbuf_release) struct strbuf got = STRBUF_INIT;
+	const struct connector_finding *c = f.application->connectors;
+
+	for (size_t i = 0; i < c->n_spans; i++) {
+		strbuf_addf(&got, "%s%.0f %s", i ? ", " : "",
+			    ns_to_s(c->spans[i].when.from_ns),
+			    connector_state_name(c->spans[i].status.state));
+		ck_assert_int_eq(c->spans[i].when.to_ns,
+				 i + 1 < c->n_spans ? c->spans[i + 1].when.from_ns
+						    : NOT_ENDED);
+	}
+	ck_assert_str_eq(strbuf_text(&got), want);
+}
+
+static void end_task(void)
+{
+	for (size_t i = 0; i < run.timeline.len; i++)
+		fact_release(&task_events[i].fact);
+	end();
+}
+
+SUITE(.name = "task", .setup = begin, .teardown = end_task);
+
+LOOP_TEST(a_task_that_nobody_takes_gets_the_fix_whether_or_not_its_worker_returns, 2)
+{
+	struct next_steps steps;
+
+	kill_worker_of_task(api);
+	if (_i)
+		start_worker_of_task();
+	add_pause(50, 140, false);
+	assert_problems("api: never-back");
+	assert_connector("8 running, 50 unassigned");
+	steps = next_steps_of_problem(&f, f.application->clients,
+				      f.application->clients->problems);
+	ck_assert_uint_ge(steps.len, 1);
+	ck_assert_str_eq(steps.at->rule, "reassign-sooner");
+	next_steps_release(&steps);
+}
+
+TEST(a_task_runs_again_when_its_client_connects)
+{
+	kill_worker_of_task(api);
+	start_worker_of_task();
+	connections[clients[0].n_connections++] = (struct client_connection){
+		kafka1, AT(70), AT(140), true};
+	find_application(&f, &sent);
+	assert_connector("8 running, 50 unassigned, 70 running");
+}
+
+TEST(a_task_runs_again_when_another_worker_has_it)
+{
+	kill_worker_of_task(api);
+	report_task_in(worker, 120);
+	add_pause(50, 140, false);
+	assert_problems("");
+	assert_connector("8 running, 50 unassigned, 120 running");
+}
+
+TEST(a_task_whose_client_is_not_seen_runs_again_with_its_worker)
+{
+	kill_worker_of_task(api);
+	start_worker_of_task();
+	clients[0].client_id = nullptr;
+	find_application(&f, &sent);
+	assert_connector("8 running, 50 unassigned, 55 running");
+}
+
+LOOP_TEST(a_task_of_another_or_an_unknown_worker_runs_on, 2)
+{
+	kill_worker_of_task(_i ? worker : nullptr);
+	find_application(&f, &sent);
+	assert_connector("8 running");
+}
