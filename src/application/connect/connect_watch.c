@@ -36,6 +36,8 @@ struct connect_watch {
 	struct web_client *client;
 	struct connect_worker *workers;
 	size_t n_workers;
+	/* The service that last had each HOST:PORT, which is the id of a worker. It stays when the worker is down. */
+	struct pair_list services;
 	pthread_t thread;
 	bool has_thread;
 	atomic_bool stop;
@@ -118,7 +120,12 @@ static bool connect_is_news(const struct connect_watch *w,
 {
 	const struct connector_status *old = connector_statuses_find(&w->known, s->name);
 
-	return !old || old->state != s->state;
+	if (!old || old->state != s->state || old->workers.len != s->workers.len)
+		return true;
+	for (size_t i = 0; i < s->workers.len; i++)
+		if (!text_list_has(&old->workers, s->workers.items[i]))
+			return true;
+	return false;
 }
 
 /* Takes the status. */
@@ -140,8 +147,22 @@ static void connect_record(struct connect_watch *w, struct connector_status *s,
 	else
 		old = GROW(w->known.at, w->known.len);
 	*old = *s;
+	old->since_ns = at_ns;
 	(void)pthread_mutex_unlock(&w->lock);
 	*s = (struct connector_status){.name = xstrdup(old->name)};
+}
+
+static void worker_note_ids(struct connect_watch *w, const struct connect_worker *worker)
+{
+	const struct text_list *hosts = request_service_hosts(worker->address);
+
+	for (size_t i = 0; i < hosts->len; i++) {
+		SCOPED(text_free)
+		char *id = xasprintf("%s:%d", hosts->items[i],
+				     worker->node->connect_port);
+
+		pair_list_set(&w->services, id, worker->node->name);
+	}
 }
 
 /* All workers of a group report the same connectors, so the first one that has a connector counts. */
@@ -152,8 +173,10 @@ static void connect_ask_worker(struct connect_watch *w, struct connect_worker *w
 	int64_t at_ns = clock_now(w->clock);
 	size_t from = now->len;
 
+	worker_note_ids(w, worker);
 	if (answer)
-		(void)rest_read_statuses(strbuf_text(answer), answer->len, now);
+		(void)rest_read_statuses(strbuf_text(answer), answer->len, &w->services,
+					 now);
 	for (size_t i = from; i < now->len; i++) {
 		if (!connect_is_news(w, &now->at[i]))
 			continue;
@@ -242,6 +265,7 @@ void connect_watch_stop(struct connect_watch *w)
 		request_service_free(w->workers[i].address);
 	web_client_free(w->client);
 	connector_statuses_release(&w->known);
+	pair_list_release(&w->services);
 	(void)pthread_mutex_destroy(&w->lock);
 	free(w->workers);
 	free(w);
@@ -266,8 +290,7 @@ static void connect_describe(const struct connector_status *s, struct strbuf *ou
 		strbuf_addf(out, " (%s)", cause);
 }
 
-bool connect_watch_find(struct connect_watch *w, enum connector_state state,
-			struct strbuf *out)
+bool connect_watch_find(struct connect_watch *w, connector_test *is, struct strbuf *out)
 {
 	bool is_found = false;
 
@@ -275,7 +298,7 @@ bool connect_watch_find(struct connect_watch *w, enum connector_state state,
 		return false;
 	(void)pthread_mutex_lock(&w->lock);
 	for (size_t i = 0; i < w->known.len && !is_found; i++) {
-		is_found = w->known.at[i].state == state;
+		is_found = is(&w->known.at[i], clock_now(w->clock));
 		if (is_found)
 			connect_describe(&w->known.at[i], out);
 	}

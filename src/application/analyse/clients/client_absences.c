@@ -356,6 +356,7 @@ static void client_judge_absence(struct application_client *c, struct absence_ca
 
 	if (c->is_poisoned && x.span.from_ns < findings_poison_ns(x.f))
 		x.span.to_ns = ns_min(x.span.to_ns, findings_poison_ns(x.f));
+	x.may_be_idle &= !client_lacked_worker(c, x.span);
 	ending = absence_ending_span(&x);
 	x.exit = client_exit_in(x.f, c, ending);
 	x.finished_ns = client_finished_ns(x.f, c, ending);
@@ -370,6 +371,8 @@ static void client_judge_absence(struct application_client *c, struct absence_ca
 				 .session_ns = client_session_ns(c)});
 	while (RULE_PASSES(x.f, row, &x))
 		row++;
+	c->lacked_worker |= row->outcome == COMEBACK_NO &&
+			    client_lacked_worker(c, x.span);
 	if (row->outcome == COMEBACK_UNKNOWN)
 		client_set_doubt(c, row->say(&x));
 	else if (row->outcome == COMEBACK_NO && row->say)
@@ -427,6 +430,19 @@ static struct span outage_next_part(const struct absence_case *x)
 		from_ns, client_next_touched_ns(x->f, x->c, from_ns + RESTART_STEPS_NS)};
 }
 
+/* kchaos has kept its process down until the end. */
+static void client_judge_last_downtime(struct application_client *c,
+				       struct absence_case x)
+{
+	x.span = (struct span){client_last_downtime(x.f, c, x.f->end_ns).from_ns,
+			       x.f->end_ns};
+	/* Another worker of Connect could have taken the task. */
+	if (client_lacked_worker(c, x.span))
+		client_judge_absence(c, x);
+	else if (x.group) /* It has no other member that could have come back. */
+		client_set_doubt(c, say_not_seen(&x));
+}
+
 /* Those that the client did not end by itself. `x` has the first part. */
 static void client_judge_later_parts(struct application_client *c, struct absence_case x,
 				     const struct outage *o)
@@ -437,9 +453,8 @@ static void client_judge_later_parts(struct application_client *c, struct absenc
 	while (x.span.to_ns < end_ns) {
 		x.span = outage_next_part(&x);
 		if (x.span.from_ns >= x.f->end_ns) {
-			if (o->open &&
-			    x.group) /* It has no other member that could have come back. */
-				client_set_doubt(c, say_not_seen(&x));
+			if (o->open)
+				client_judge_last_downtime(c, x);
 			return;
 		}
 		if (!o->open && x.span.to_ns >= end_ns)
