@@ -13,17 +13,13 @@ ln -s "$top/compose" compose
 
 cat >producer.py <<'PY'
 import os, time, uuid
-from confluent_kafka import KafkaException, Producer
+from confluent_kafka import Producer
 
 first = os.environ["KCHAOS_BOOTSTRAP"].split(",")[0]
-settings = {"bootstrap.servers": first, "enable.idempotence": True, "reconnect.backoff.max.ms": 1000}
-producer = Producer(settings)
+producer = Producer({"bootstrap.servers": first, "enable.idempotence": True, "reconnect.backoff.max.ms": 1000})
 while True:
-    try:
-        producer.produce("readings", uuid.uuid4().hex)
-        producer.poll(0)
-    except KafkaException:  # A fatal error ends an idempotent producer.
-        producer = Producer(settings)
+    producer.produce("readings", uuid.uuid4().hex)
+    producer.poll(0)
     time.sleep(0.1)
 PY
 

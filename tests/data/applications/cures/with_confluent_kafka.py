@@ -1,29 +1,28 @@
+import os
+import sys
 from concurrent.futures import Future
 
 from common import BROKERS, CURED, NAME, insist, later, serve, work
 from confluent_kafka import Consumer, KafkaException, Producer
 
 shared = {"bootstrap.servers": BROKERS, "reconnect.backoff.max.ms": 1000}
-settings = shared | ({"acks": "all", "enable.idempotence": True} if CURED else {"acks": 1})
-producer = Producer(settings)
+producer = Producer(shared | ({"acks": "all", "enable.idempotence": True} if CURED else {"acks": 1}))
 group = {"group.id": NAME, "auto.offset.reset": "earliest", "session.timeout.ms": 6000, "heartbeat.interval.ms": 1000}
 consumer = Consumer(shared | group | {"enable.auto.commit": not CURED, "auto.commit.interval.ms": 300})
 
 
 def send(value):
-    global producer
     if not CURED:
         producer.produce(NAME, value, value)
         return
-    used, failure = producer, Future()
+    failure = Future()
+    producer.produce(NAME, value, value, on_delivery=lambda error, _: failure.set_result(error))
     try:
-        used.produce(NAME, value, value, on_delivery=lambda error, _: failure.set_result(error))
         while not failure.done():
-            used.flush(0.1)
-    except KafkaException:  # A fatal error ends an idempotent producer.
-        if used is producer:
-            producer = Producer(settings)
-        raise
+            producer.flush(0.1)
+    except KafkaException as error:  # After a fatal error, librdkafka's manual says to terminate.
+        print(error, file=sys.stderr)
+        os._exit(1)
     if failure.result():
         raise KafkaException(failure.result())
 

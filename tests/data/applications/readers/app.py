@@ -7,6 +7,7 @@ early     commits a second before it prints
 inbox     keeps the event id of the header in PostgreSQL
 keys      keeps it in Redis, and deletes a lock
 """
+import os
 import socket
 import sys
 import time
@@ -39,17 +40,13 @@ class Handler(BaseHTTPRequestHandler):
         self.end_headers()
 
 
-def new_producer():
-    return confluent_kafka.Producer({**KAFKA, "enable.idempotence": True})
-
-
 def deliver():
-    global producer
-    while True:
-        try:
+    try:
+        while True:
             producer.poll(1)
-        except confluent_kafka.KafkaException:  # A fatal error ends an idempotent producer.
-            producer = new_producer()
+    except confluent_kafka.KafkaException as error:  # After a fatal error, librdkafka's manual says to terminate.
+        print(error, file=sys.stderr)
+        os._exit(1)
 
 
 def keep_in_postgres(event):
@@ -88,7 +85,7 @@ def process(order, event):
 
 
 if role == "api":
-    producer = new_producer()
+    producer = confluent_kafka.Producer({**KAFKA, "enable.idempotence": True})
     Thread(target=deliver, daemon=True).start()
     Thread(target=ThreadingHTTPServer(("", 8080), Handler).serve_forever, daemon=True).start()
 consumer = confluent_kafka.Consumer({**KAFKA, "group.id": role, "auto.offset.reset": "earliest", "enable.auto.offset.store": False,

@@ -46,14 +46,10 @@ def place_roles(run, place):
 
 
 group = place_roles(sys.argv[1], int(sys.argv[2]))
-writer_settings = {**COMMON, "enable.idempotence": True}
-producer = Producer(writer_settings)
+producer = Producer({**COMMON, "enable.idempotence": True})
 consumer = Consumer({**COMMON, "group.id": group, "auto.offset.reset": "earliest", "auto.commit.interval.ms": 500})
 consumer.subscribe(["readings"])
 while True:
-    try:
-        producer.produce("readings", uuid.uuid4().hex)
-        producer.poll(0)
-    except KafkaException:  # A fatal error, such as a gap in its sequence numbers, ends an idempotent producer.
-        producer = Producer(writer_settings)
+    producer.produce("readings", uuid.uuid4().hex)
+    producer.poll(0)
     consumer.consume(1000, 0.1)

@@ -7,14 +7,13 @@ from queue import Queue
 from threading import Thread
 
 import pg8000.native
-from confluent_kafka import KafkaException, Producer
+from confluent_kafka import Producer
 
 with pg8000.native.Connection("postgres", host="db", password="example-password") as db:
     db.run("select from invoices")
 time.sleep(1)
 token = "token-of-test-" + secrets.token_hex(8)
-settings = {"bootstrap.servers": "kafka:9092", "reconnect.backoff.max.ms": 1000, "enable.idempotence": True}
-producer = Producer(settings)
+producer = Producer({"bootstrap.servers": "kafka:9092", "reconnect.backoff.max.ms": 1000, "enable.idempotence": True})
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -41,7 +40,4 @@ class Handler(BaseHTTPRequestHandler):
 
 Thread(target=ThreadingHTTPServer(("", 8080), Handler).serve_forever, daemon=True).start()
 while True:
-    try:
-        producer.poll(1)
-    except KafkaException:  # A fatal error ends an idempotent producer.
-        producer = Producer(settings)
+    producer.poll(1)

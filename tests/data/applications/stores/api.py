@@ -6,12 +6,11 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from queue import Queue
 from threading import Thread
 
-from confluent_kafka import KafkaException, Producer
+from confluent_kafka import Producer
 
 is_careful = sys.argv[1] == "careful"
-settings = {"bootstrap.servers": "kafka:9092", "reconnect.backoff.max.ms": 1000, **json.loads(os.environ.get("KAFKA", "{}")),
-            **({"enable.idempotence": True} if is_careful else {"acks": 1})}
-producer = Producer(settings)
+producer = Producer({"bootstrap.servers": "kafka:9092", "reconnect.backoff.max.ms": 1000, **json.loads(os.environ.get("KAFKA", "{}")),
+                     **({"enable.idempotence": True} if is_careful else {"acks": 1})})
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -25,7 +24,4 @@ class Handler(BaseHTTPRequestHandler):
 
 Thread(target=ThreadingHTTPServer(("", 8080), Handler).serve_forever, daemon=True).start()
 while True:
-    try:
-        producer.poll(1)
-    except KafkaException:  # A fatal error ends an idempotent producer.
-        producer = Producer(settings)
+    producer.poll(1)
