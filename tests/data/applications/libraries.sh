@@ -15,6 +15,9 @@
 #	PYTHONPATH=FOLDER/pytest                pytest and pytest-xdist, and the set python
 #	CLASSPATH='FOLDER/junit/*'              those of src/fixtures/junit/pom.xml; needs Maven
 #	PYTHONPATH=FOLDER/msk                   AWS's signer of tokens for MSK
+#	PYTHONPATH=FOLDER/careful_python        confluent-kafka and pg8000, for the Python of image.sh
+#	NODE_PATH=FOLDER/careful_kafkajs/node_modules   kafkajs and pg
+#	CLASSPATH='FOLDER/careful_java/*'       those of careful/java/pom.xml; needs Maven
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 top=$(cd "$here/../../.." && pwd)
@@ -40,7 +43,9 @@ avro_libraries() { pip_install "$1" avro==1.12.2; }
 
 msk_libraries() { pip_install "$1" aws-msk-iam-sasl-signer-python==1.0.2; }
 
-node_libraries() { npm install --silent --no-audit --no-fund --ignore-scripts --prefix "$1" $node_package; }
+npm_install() { npm install --silent --no-audit --no-fund --ignore-scripts --prefix "$@"; }
+
+node_libraries() { npm_install "$1" $node_package; }
 
 java_libraries() {
 	docker run --rm --network none --entrypoint sh "$("$top/compose/image/get.sh" --print)" -c \
@@ -73,6 +78,12 @@ spring_libraries() { maven_copy "$here/frameworks/spring" runtime "$1"; }
 streams_libraries() { maven_copy "$here/frameworks/streams" runtime "$1"; }
 
 junit_libraries() { maven_copy "$top/src/fixtures/junit" test "$1"; }
+
+careful_python_libraries() { install_for_image "$1" confluent-kafka==2.17.0 pg8000==1.31.8; }
+
+careful_kafkajs_libraries() { npm_install "$1" $node_package pg@8.23.1; }
+
+careful_java_libraries() { maven_copy "$here/careful/java" runtime "$1"; }
 
 mkdir -p "${1:-$top/build/libraries}"
 cd "${1:-$top/build/libraries}"
