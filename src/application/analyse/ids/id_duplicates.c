@@ -28,8 +28,7 @@ static uint64_t topic_retried_records(const struct findings *f, const char *topi
 }
 
 /* The part of an id's excess at a last stage that at-least-once delivery allows. A row that is there twice while its record
- * is in the topic once was redelivered. If the record is there twice, too, its writer is at fault, unless that is idempotent
- * and the last stage is a topic. */
+ * is in the topic once was redelivered. If the record is there twice, too, its writer is at fault, unless that is idempotent. */
 static uint64_t lookup_redelivered(struct id_lookup *t, uint32_t seq, size_t last)
 {
 	const struct stage_plan *stages = t->plan->arrives;
@@ -40,8 +39,7 @@ static uint64_t lookup_redelivered(struct id_lookup *t, uint32_t seq, size_t las
 		return 0;
 	for (int i = (int)last; i != FROM_REQUEST; i = stage_parent(t->plan, (size_t)i)) {
 		if (stages[i].kind != STAGE_TOPIC ||
-		    (stages[last].kind == STAGE_TOPIC &&
-		     topic_has_only_idempotent_writers(t->f, stages[i].target)))
+		    topic_has_only_idempotent_writers(t->f, stages[i].target))
 			continue;
 		if (stage_source(t->plan, (size_t)i) == FROM_REQUEST) {
 			written = ns_max(written, lookup_excess(t, (size_t)i, seq));
