@@ -69,7 +69,10 @@ static void cover_reader(const struct findings *f, const struct application_read
 					   ? MESSAGE_PLAIN(INCLUDE_CONTAINS)
 					   : MESSAGE_PLAIN(INCLUDE_ORDER));
 	else if (has_ids)
-		coverage_leave_out(x, MESSAGE_PLAIN(UNCHECKED_NO_RESULTS),
+		coverage_leave_out(x,
+				   plan_finds_paths(&f->run->header.plan)
+					   ? MESSAGE_PLAIN(UNCHECKED_NO_RESULTS)
+					   : MESSAGE(UNCHECKED_PATH_ENDS, r->unfollowed),
 				   coverage_how_to_add(f, NULL));
 	else
 		coverage_leave_out(x, MESSAGE(UNCHECKED_NO_IDS, r->unfollowed),

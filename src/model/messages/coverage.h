@@ -78,6 +78,7 @@
 	  "не найдены результаты, которые даёт {0}: укажите их место через `--arrives`, закончите путь через `--arrives topic:{1}` или добавьте сервис в `--ignore`") \
 	X(UNCHECKED_NO_RESULTS, "its results were not found", \
 	  "результаты не найдены") \
+	X(UNCHECKED_PATH_ENDS, "the path ends at topic {0}", "путь заканчивается топиком {0}") \
 	X(UNCHECKED_NO_IDS, "no ids are followed through topic {0}", \
 	  "через топик {0} идентификаторы не отслеживаются") \
 	X(UNCHECKED_OFF_PATH, "they were written during the run, but are not on the path of the ids", \
