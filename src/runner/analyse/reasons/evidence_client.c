@@ -148,6 +148,18 @@ void evidence_append_application(const struct evidence_writer *w,
 	evidence_append(w, fact);
 }
 
+/* The interval of a reason may begin before the change of leader that made its partition available. */
+static int32_t partition_leader_from(const struct evidence_writer *w,
+				     const struct reason_interval *p, int64_t since_ns)
+{
+	const struct state_interval *then = p->moment;
+
+	while (then + 1 < w->c->state_intervals + w->c->len &&
+	       then[1].from_ns <= since_ns)
+		then++;
+	return then->leader;
+}
+
 void evidence_append_client(const struct evidence_writer *w,
 			    const struct reason_interval *p)
 {
@@ -161,7 +173,8 @@ void evidence_append_client(const struct evidence_writer *w,
 	if (p->moment->state == STATE_SERVES && p->moment->began_ns > first->from_ns)
 		since = p->moment->began_ns;
 	if (w->c->prerequisites.topic)
-		fact = MESSAGE(LEADER_AVAILABLE, evidence_node(w, p->moment->leader),
+		fact = MESSAGE(LEADER_AVAILABLE,
+			       evidence_node(w, partition_leader_from(w, p, since)),
 			       evidence_partition(w), evidence_time(w, since));
 	else
 		fact = MESSAGE(AVAILABLE_FROM, MESSAGE_PLAIN(THE_CLUSTER),

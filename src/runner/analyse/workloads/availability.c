@@ -400,11 +400,11 @@ struct longest setbacks_whole(const struct findings *f, const struct setbacks *s
 struct message message_outage_part(const struct longest *part,
 				   const struct longest *whole)
 {
-	struct message m = message_outage(part->ns, part->bar_ns, OUTAGE_WITH_BAR);
-
+	/* One outage has one error bar, also where the end of a phase cuts that. */
 	if (strcmp(DURATION_TEXT(part->ns), DURATION_TEXT(whole->ns)) == 0)
-		return m;
-	return MESSAGE(OUTAGE_PART, m,
+		return message_outage(whole->ns, whole->bar_ns, OUTAGE_WITH_BAR);
+	return MESSAGE(OUTAGE_PART,
+		       message_outage(part->ns, part->bar_ns, OUTAGE_WITH_BAR),
 		       message_outage(whole->ns, whole->bar_ns, OUTAGE_IN_PROSE));
 }
 
