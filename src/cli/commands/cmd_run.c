@@ -82,6 +82,8 @@ static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attem
 	/* Its output would be overwritten. */
 	if (live.mode == LIVE_BLOCK && plan_first_action(&o->plan, action_is_maintenance))
 		live.mode = LIVE_PLAIN;
+	/* Their progress is a part of the result. */
+	live.keeps_progress = opts.rehearses || opts.keep || opts.may_go_on;
 	opts.watch = live_watch(&live);
 	if (cli->shared)
 		shared_cluster_enter(cli->shared, o, &opts, &has_left);
@@ -90,7 +92,7 @@ static int cmd_run_execute(const struct cli *cli, struct opened *o, struct attem
 		shared_cluster_leave(cli->shared, o, dir, has_left);
 	watchdog_forget(a->watchdog);
 	oauth_renewal_stop();
-	live_end(&live);
+	live_end(&live, rc < 0);
 	if (cli->after_run)
 		cli->after_run(cli->after_run_arg, &o->plan, dir);
 	if (rc < 0 && recorded) {

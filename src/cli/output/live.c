@@ -110,13 +110,45 @@ void live_begin(struct live *l, const char *name, bool quiet, bool json)
 	log_set_sink(live_on_log, l);
 }
 
-void live_end(struct live *l)
+void live_end(struct live *l, bool has_failed)
 {
 	log_set_sink(NULL, NULL);
 	pthread_mutex_lock(&l->lock);
 	erase(l);
 	pthread_mutex_unlock(&l->lock);
 	(void)pthread_mutex_destroy(&l->lock);
+	if (has_failed)
+		(void)fputs(strbuf_text(&l->progress), stderr);
+	strbuf_release(&l->progress);
+	strbuf_release(&l->state);
+}
+
+static const char *text_last_lines(const struct strbuf *text, int n)
+{
+	const char *begin = strbuf_text(text), *at = begin + text->len;
+
+	while (at > begin && (at[-1] != '\n' || n-- > 0))
+		at--;
+	return at;
+}
+
+static void live_draw(struct live *l)
+{
+	enum { PROGRESS_LINES = 6 };
+	SCOPED(strbuf_release) struct strbuf all = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf cut = STRBUF_INIT;
+	int lines;
+
+	strbuf_addstr(&all, text_last_lines(&l->progress, PROGRESS_LINES));
+	strbuf_addstr(&all, strbuf_text(&l->state));
+	lines = live_cut(&cut, strbuf_text(&all), (int)live_look_now(l).columns,
+			 rows_of(STDERR_FILENO) - 1);
+	pthread_mutex_lock(&l->lock);
+	erase(l);
+	(void)fputs(strbuf_text(&cut), stderr);
+	(void)fflush(stderr);
+	l->drawn_lines = lines;
+	pthread_mutex_unlock(&l->lock);
 }
 
 static void live_on_stage(void *arg, int64_t at_ns, const char *text)
@@ -127,6 +159,12 @@ static void live_on_stage(void *arg, int64_t at_ns, const char *text)
 
 	if (l->mode != LIVE_PLAIN && l->mode != LIVE_BLOCK)
 		return;
+	if (l->mode == LIVE_BLOCK && !l->keeps_progress) {
+		live_add_line(&look, at_ns, text, &l->progress);
+		strbuf_clear(&l->state); /* After the last phase, no tick renews it. */
+		live_draw(l);
+		return;
+	}
 	live_add_line(&look, at_ns, text, &line);
 	pthread_mutex_lock(&l->lock);
 	erase(l);
@@ -153,24 +191,14 @@ static void live_on_event(void *arg, const struct event *ev)
 static void live_on_tick(void *arg, const struct run_status *s)
 {
 	struct live *l = arg;
-	struct strbuf b = STRBUF_INIT, cut = STRBUF_INIT;
 	const struct live_look look = live_look_now(l);
-	int lines;
 
 	if (l->mode != LIVE_BLOCK)
 		return;
-	strbuf_addch(&b, '\n');
-	live_add_block(&look, s, &b);
-	lines = live_cut(&cut, strbuf_text(&b), (int)look.columns,
-			 rows_of(STDERR_FILENO) - 1);
-	pthread_mutex_lock(&l->lock);
-	erase(l);
-	(void)fputs(strbuf_text(&cut), stderr);
-	(void)fflush(stderr);
-	l->drawn_lines = lines;
-	pthread_mutex_unlock(&l->lock);
-	strbuf_release(&b);
-	strbuf_release(&cut);
+	strbuf_clear(&l->state);
+	strbuf_addch(&l->state, '\n');
+	live_add_block(&look, s, &l->state);
+	live_draw(l);
 }
 
 struct run_watch live_watch(struct live *l)

@@ -23,11 +23,16 @@ struct live {
 	int64_t begin_ns;
 	pthread_mutex_t lock;
 	int drawn_lines; /* of the block on the screen now */
+	/* Each line of progress is written above the block, and stays there. Else the block has the last few. */
+	bool keeps_progress;
+	/* all lines of progress that do not stay, and the state of the run below them */
+	struct strbuf progress, state;
 };
 
 /* Chooses the mode from options and terminal (NO_COLOR, TERM=dumb) and takes over the log. */
 void live_begin(struct live *l, const char *name, bool quiet, bool json);
-void live_end(struct live *l);
+/* `has_failed`: the progress is written out, because it tells how far the run came. */
+void live_end(struct live *l, bool has_failed);
 struct run_watch live_watch(struct live *l);
 
 /* May colours go to this stream? */
