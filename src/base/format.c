@@ -32,6 +32,11 @@ bool length_is_vague(int64_t ns, int64_t bar_ns)
 	return bar_ns > ns / 2;
 }
 
+bool outage_is_pause(int64_t ns)
+{
+	return ns < NS_PER_S;
+}
+
 char *format_outage(char *buf, size_t cap, int64_t ns, int64_t bar_ns,
 		    enum outage_form form)
 {

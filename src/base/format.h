@@ -20,6 +20,9 @@ char *format_length(char *buf, size_t cap, int64_t ns);
 /* An error bar of more than half the length. Such a length never stands without its bar, or a "~". */
 bool length_is_vague(int64_t ns, int64_t bar_ns);
 
+/* A shorter outage is a pause. Summaries call it "under 1 s", and give neither its parts nor its cause. */
+bool outage_is_pause(int64_t ns);
+
 /* The length of an outage, in every output: "3.80 s" in prose and in a narrow column, "3.80 s ± 200 ms" with its bar. */
 enum outage_form { OUTAGE_IN_PROSE, OUTAGE_IN_COLUMN, OUTAGE_WITH_BAR };
 char *format_outage(char *buf, size_t cap, int64_t ns, int64_t bar_ns,

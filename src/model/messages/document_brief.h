@@ -114,11 +114,10 @@
 	  "За весь прогон {0}; kchaos их не проверял: запись, не подтверждённая вовремя, могла сохраниться, и повтор создал бы дубликат.") \
 	X(B_SIZES, "On disk: {1}.", "На дисках: {1}.") \
 	X(B_OUT, "{0} for {1}: {4}.", "{0} (простой — {1}): {4}.") \
+	X(B_PAUSED, "{0} for {1}.", "{0} (простой — {1}).") \
 	X(B_OUT_OPEN, "{0} until the end of the run: {2}.", "{0} до конца прогона: {2}.") \
 	X(B_RESUMED, "{0} {1:was|were} available again after {3}.", "{0} снова {1:заработал|заработали|заработали}; простой длился {3}.") \
 	X(B_NOTHING_TO_READ, "{0} {1:was|were} left with nothing to read.", "{0} не {1:получал|получали|получали} новых записей.") \
-	X(B_RETRIED, "The client retries silently; a script with its time limit would presumably have timed out.", \
-	  "Клиент молча повторяет запрос; скрипт с таким же сроком, вероятно, получил бы тайм-аут.") \
 	X(B_REFUSED, "By {0:its log|their logs}, {1} refused writes with {3}.", \
 	  "{1} {0:отклонял|отклоняли|отклоняли} запись с ошибкой {3}.") \
 	X(B_LOG_LINE, "{0} {1}:", "{0} {1}:") \

@@ -101,9 +101,6 @@
 	X(R_OF, "{0} of {1}", "{0} из {1}") \
 	X(R_ERROR, "{0} got {1} {2} {2:time|times}: {3}.", "{0} {2} {2:раз|раза|раз} получил ошибку {1}: {3}.") \
 	X(R_NO_ERRORS, "{0} got no error.", "Ошибок у {0} не было.") \
-	X(R_RETRIED, "The client library of {0} retries silently, so {1} {1:record was|records were} acknowledged late; a script with that time limit would presumably have timed out{2}.", \
-	  "Библиотека клиента {0} не сообщает об ошибке, а повторяет запрос, поэтому {1=одна} {1:запись подтверждена|записи подтверждены|записей подтверждено} с опозданием; скрипт с таким сроком ожидания, вероятно, получал бы ошибку тайм-аута{2}.") \
-	X(R_UNTIL_RESUMED, " until writing resumed", ", пока запись не возобновилась") \
 	X(R_REFUSED, "By {0:its log|their logs}, {1} refused writes {2} {2:time|times} in these phases with {3}: the ISR was too small.", \
 	  "Судя по {0:логу|логам|логам}, {1} за эти фазы {2} {2:раз|раза|раз} {0:отклонил|отклонили|отклонили} запись с ошибкой {3}: в ISR было слишком мало реплик.") \
 	X(R_REFUSED_LAST, "The last {0} (ISR too small) is in the log of {1} at {2}; a record that is refused, but accepted on a retry within its limit, counts as in time.", \
@@ -208,7 +205,7 @@
 	  "У топика `__consumer_offsets`, где группы хранят свои позиции, только одна реплика (`offsets.topic.replication.factor`), поэтому отказ даже одного брокера может остановить группу.") \
 	X(R_OFFSETS_FEWER, "`__consumer_offsets`, where consumer groups keep their positions, has only {0=one} replicas (`offsets.topic.replication.factor`), so a group may survive fewer failed brokers than a producer.", \
 	  "У топика `__consumer_offsets`, где группы хранят свои позиции, только {0=одна} {0:реплика|реплики|реплик} (`offsets.topic.replication.factor`), поэтому группа может пережить меньше отказов брокеров, чем продюсер.") \
-	X(R_RETRIED_ONLY, "The client library of {0} retries silently, so {1} {1:record was|records were} acknowledged late.", \
+	X(R_RETRIED, "The client library of {0} retries silently, so {1} {1:record was|records were} acknowledged late.", \
 	  "Библиотека клиента {0} не сообщает об ошибке, а повторяет запрос, поэтому {1=одна} {1:запись подтверждена|записи подтверждены|записей подтверждено} с опозданием.") \
 	X(S_SOME_BROKERS, "answered by only some brokers", \
 	  "ответы лишь от части брокеров") \

@@ -167,6 +167,13 @@ struct message message_outage(int64_t ns, int64_t bar_ns, enum outage_form form)
 	return message_units("%s", OUTAGE_TEXT(ns, bar_ns, form));
 }
 
+struct message message_outage_briefly(int64_t ns, int64_t bar_ns, enum outage_form form)
+{
+	if (outage_is_pause(ns))
+		return MESSAGE_PLAIN(UNDER_A_SECOND);
+	return message_outage(ns, bar_ns, form);
+}
+
 struct message message_at(int64_t ns)
 {
 	return message_units("%+.2f s", ns_to_s(ns));

@@ -56,6 +56,8 @@ struct message message_bytes(int64_t bytes);
 struct message message_duration(int64_t ns);
 /* See format_outage(). */
 struct message message_outage(int64_t ns, int64_t bar_ns, enum outage_form form);
+/* The same for a summary: see outage_is_pause(). */
+struct message message_outage_briefly(int64_t ns, int64_t bar_ns, enum outage_form form);
 /* "+10.31 s"; `ns` since the first phase began. */
 struct message message_at(int64_t ns);
 /* Recorded English text, translated if recorded.c has the sentence. */

@@ -4,6 +4,7 @@
 
 /* clang-format off */
 #define SCREEN_PHRASES(X) \
+	X(UNDER_A_SECOND, "under 1 s", "менее 1 с") \
 	X(AMONG_THEM, "among them: {0}", "среди них: {0}") \
 	X(STORY_CONTROLLER_BRIEFLY, "{0} became the active controller, but only for {1}", \
 	  "{0} стал активным контроллером, но лишь на {1}") \

@@ -176,8 +176,12 @@ static void summary_add_outage(struct verdicts *v, const struct findings *f)
 		  client_outage_covers((int64_t)cluster.value, (int64_t)client.value));
 	x = is_clients ? client : cluster;
 	if (x.value > 0)
-		x.text = message_outage((int64_t)x.value, (int64_t)x.bar,
-					OUTAGE_WITH_BAR);
+		x.text = x.state == FIGURE_AT_LEAST
+				 ? message_outage((int64_t)x.value, (int64_t)x.bar,
+						  OUTAGE_WITH_BAR)
+				 : message_outage_briefly((int64_t)x.value,
+							  (int64_t)x.bar,
+							  OUTAGE_WITH_BAR);
 	else if (!figure_set_no_outage(&x, f))
 		return;
 	x.what = MESSAGE_PLAIN(PAGE_LONGEST_OUT);

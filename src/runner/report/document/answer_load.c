@@ -90,20 +90,11 @@ static void errors_say_received(struct writer *w, const struct answer_query *q)
 			      error_meaning(&w->plan->workloads[whose], most.code)));
 }
 
-/* Of the workloads that had a load, and no error. */
-static enum msg_id errors_words_of_none(const struct writer *w, uint64_t late)
-{
-	if (!late)
-		return MSG_R_NO_ERRORS;
-	return programs_may_write(w) ? MSG_R_RETRIED_ONLY : MSG_R_RETRIED;
-}
-
 static void errors_say_none(struct writer *w, const struct answer_query *q)
 {
 	struct error_share all[ERRORS_MOST];
 	struct message_list who = {0};
 	uint64_t late = 0;
-	bool has_resumed = true;
 
 	for (size_t i = 0; i < w->plan->n_workloads; i++) {
 		struct scheduled_load load;
@@ -113,20 +104,13 @@ static void errors_say_none(struct writer *w, const struct answer_query *q)
 		load = answer_load_sum(w, q, i);
 		if (load.due)
 			message_list_add(&who, w_client(w, i));
-		if (w->plan->workloads[i].kind != WORKLOAD_PRODUCE || !load.late)
-			continue;
-		late += load.late;
-		has_resumed &= availability_at_end(w->f, i, q->s) == AVAILABILITY_SERVED;
+		if (w->plan->workloads[i].kind == WORKLOAD_PRODUCE)
+			late += load.late;
 	}
 	/* Without details, the answer about its outage has said enough. */
-	if (!w->is_verbose && question_has_answer(q, ANSWER_OUTAGE) &&
-	    (!late || programs_may_write(w) || !w_first_time(w, "retries")))
-		return;
-	if (who.len)
-		w_say(w, WORDED(w, errors_words_of_none(w, late), message_list_and(&who),
-				late,
-				has_resumed ? MESSAGE_PLAIN(R_UNTIL_RESUMED)
-					    : MESSAGE_EMPTY));
+	if (who.len && (w->is_verbose || !question_has_answer(q, ANSWER_OUTAGE)))
+		w_say(w, WORDED(w, late ? MSG_R_RETRIED : MSG_R_NO_ERRORS,
+				message_list_and(&who), late));
 }
 
 /* Only writes with acks=all are refused for a small ISR. */

@@ -116,8 +116,16 @@ static bool course_start_is_unseen(const struct findings *f, const struct course
 static struct message course_length_text(struct writer *w, const struct course *c,
 					 enum outage_form form)
 {
-	return sentence_with_user_wait(w->f, c->extent,
-				       message_outage(c->length_ns, c->bar_ns, form));
+	return sentence_with_user_wait(
+		w->f, c->extent,
+		w->is_verbose ? message_outage(c->length_ns, c->bar_ns, form)
+			      : message_outage_briefly(c->length_ns, c->bar_ns, form));
+}
+
+static bool course_is_pause(const struct writer *w, const struct course *c)
+{
+	return !w->is_verbose && c->window && !c->is_open &&
+	       outage_is_pause(c->length_ns);
 }
 
 static void course_set_outage(struct writer *w, struct course *c, struct span s,
@@ -146,6 +154,12 @@ static void course_set_outage(struct writer *w, struct course *c, struct span s,
 			     ns_min(w->f->end_ns, outage_end_ns(&c->window->outage));
 	c->extent = span_within(c->extent, (struct span){w->f->begin_ns, w->f->end_ns});
 	c->length_ns = span_ns(c->extent);
+	if (course_is_pause(w, c)) {
+		c->why = MESSAGE_EMPTY;
+		c->is_partial = false;
+		c->what = c->what == MSG_R_RESUMED ? c->what
+						   : outage_effect(c->window, false);
+	}
 }
 
 static struct course course_of(struct writer *w, const struct answer_query *q, size_t i)
@@ -232,10 +246,12 @@ static struct message course_group_length(struct writer *w, const struct course_
 	const struct course *c = &g->longest;
 	struct message length = course_length_text(w, c, OUTAGE_IN_PROSE);
 
-	return !length_is_vague(c->length_ns, c->bar_ns) &&
-			       (c->is_uneven || g->names.len > 1)
-		       ? MESSAGE(R_UP_TO, length)
-		       : length;
+	if (course_is_pause(w, c))
+		return length;
+	if (g->names.len > 1 ||
+	    (c->is_uneven && !length_is_vague(c->length_ns, c->bar_ns)))
+		return MESSAGE(R_UP_TO, length);
+	return length;
 }
 
 static void course_group_say(struct writer *w, const struct course_group *g)
@@ -251,7 +267,9 @@ static void course_group_say(struct writer *w, const struct course_group *g)
 
 	if (c->what == MSG_R_RESUMED) {
 		w_say(w,
-		      WORDED(w, g->is_new && !w->is_verbose ? MSG_B_RESUMED_WHY : c->what,
+		      WORDED(w,
+			     g->is_new && !w->is_verbose && *c->why.en ? MSG_B_RESUMED_WHY
+								       : c->what,
 			     subject, n, w_when(w, g->last_end_ns),
 			     course_group_length(w, g), c->why));
 		return;
@@ -259,6 +277,8 @@ static void course_group_say(struct writer *w, const struct course_group *g)
 	effect = WORDED(w, c->what, subject, n, from, to, c->why);
 	if (!course_is_told_as_outage(c))
 		w_say_all(w, sentences_of(effect));
+	else if (course_is_pause(w, c))
+		w_say(w, MESSAGE(B_PAUSED, effect, course_group_length(w, g)));
 	else if (c->is_open)
 		w_say(w, WORDED(w, MSG_R_OUT_OPEN, effect, from, c->why));
 	else

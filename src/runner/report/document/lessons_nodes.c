@@ -74,10 +74,10 @@ static struct message writes_served_text(struct writer *w, struct span s)
 
 	if (!pause.ns)
 		return MESSAGE_PLAIN(C_WRITES);
-	return began_before
-		       ? MESSAGE_PLAIN(C_WRITES_RESUMED)
-		       : MESSAGE(C_WRITES_PAUSED,
-				 message_outage(pause.ns, pause.bar_ns, OUTAGE_IN_PROSE));
+	return began_before ? MESSAGE_PLAIN(C_WRITES_RESUMED)
+			    : MESSAGE(C_WRITES_PAUSED,
+				      message_outage_briefly(pause.ns, pause.bar_ns,
+							     OUTAGE_IN_PROSE));
 }
 
 static struct message programs_writes_text(struct program_progress p)

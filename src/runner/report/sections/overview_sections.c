@@ -35,7 +35,7 @@ static void story_tell_errors_once(struct story *s, const struct report *r)
 	}
 }
 
-/* `before`: the line above it, or NULL. On the last screen the times line up with those of the progress. */
+/* `before`: the line above it, or NULL. */
 static void story_line_add(const struct report *r, const struct story_line *line,
 			   const struct story_line *before)
 {
@@ -77,7 +77,7 @@ void section_story_within(const struct report *r, size_t most_outages, bool with
 			story_line_add(r, &s.lines[i], before);
 			before = &s.lines[i];
 		}
-	if (is_screen && s.left_out)
+	if (is_screen && s.left_out && r->v->overall != VERDICT_PASS)
 		(void)tree_add(
 			r->tree, BLOCK_RAW,
 			"%*s%zu more outage%s not shown; `kchaos report` has all\n",

@@ -18,8 +18,7 @@
 	X(PHASES, section_phases, FULL, "course", "", PAGE_PHASES)                      \
 	X(ACTIONS, section_actions, FULL, "actions", "", PAGE_ACTIONS)                  \
 	X(OUTAGES, section_outages, FULL, "windows", "", PAGE_WINDOWS)                  \
-	X(AVAILABILITY, section_availability, SCREEN, "served", "predicted",            \
-	  PAGE_AVAILABILITY)                                                            \
+	X(AVAILABILITY, section_availability, SUMMARY, "served", "", PAGE_AVAILABILITY) \
 	X(THROUGHPUT, section_throughput, SCREEN, "throughput", "load test",            \
 	  SECTION_THROUGHPUT)                                                           \
 	X(LEADERS, section_leaders, FULL, "leaders", "", SECTION_LEADERS)               \

@@ -112,17 +112,15 @@ struct message sentence_cause(const struct findings *f, const struct window *w)
 				   ? MESSAGE_PLAIN(PAGE_UNEXPLAINED)
 				   : sentence_action(f, &f->actions[w->outage.action]);
 
-	if (w->outage.action >= 0 && s->fault_ns != NEVER)
+	/* A graceful shutdown hands its partitions over before it is complete. */
+	if (w->outage.action >= 0 && s->fault_ns != NEVER &&
+	    s->fault_ns < outage_end_ns(&w->outage))
 		m = MESSAGE(WHY_ACTION, m, message_at(s->fault_ns - f->begin_ns));
 	if (w->outage.action >= 0 && w->outage.action != w->why.first_action &&
 	    window_earlier_cause(f, w))
 		m = MESSAGE(STORY_BEGAN_WITH,
 			    sentence_action_at(f, window_earlier_cause(f, w)), m);
-	if (s->cluster_share_ns == NEVER || s->client_share_ns == NEVER ||
-	    (!s->cluster_share_ns && !s->client_share_ns))
-		return m;
-	return MESSAGE(WHY_SHARES, m, message_duration(s->cluster_share_ns),
-		       message_duration(s->client_share_ns));
+	return m;
 }
 
 static void table_add_instant(struct table *t, const struct findings *f, int64_t at_ns,

@@ -61,49 +61,10 @@ static void availability_add_phases(const struct report *r, size_t workload,
 	tree_close(r->tree);
 }
 
-/* The rules predict by phase, so an outage over several phases has no figure to compare it with. */
-static const struct scheduled_load *phase_of_longest_outage(const struct report *r,
-							    size_t workload)
-{
-	struct longest l = setbacks_of_run(r->f, workload).outage;
-	const struct scheduled_load *phases = r->f->workloads[workload].phases;
-
-	for (size_t i = 0; l.ns > 0 && i < r->f->run->header.plan.n_phases; i++)
-		if (phases[i].expected && llabs(phases[i].longest_ns - l.ns) <= l.bar_ns)
-			return &phases[i];
-	return NULL;
-}
-
-/* The observed length stands only in the timeline: a phase may have a part of the outage. */
-static void availability_add_predicted(const struct report *r)
-{
-	struct strbuf b = STRBUF_INIT;
-
-	for (size_t i = 0; i < r->f->run->header.plan.n_workloads && i < SCREEN_WORKLOADS;
-	     i++) {
-		const struct scheduled_load *d = phase_of_longest_outage(r, i);
-
-		if (!d || (!d->expected->rule && !d->expected->difference.en))
-			continue;
-		strbuf_addf(&b, "%s%s %s", b.len ? ", " : "longest outage: ",
-			    r->f->run->header.plan.workloads[i].name,
-			    d->expected->rule ? d->expected->outage.en : "none");
-		if (d->expected->difference.en)
-			strbuf_addstr(&b, " (did not hold)");
-	}
-	if (b.len)
-		(void)tree_add(r->tree, BLOCK_PARAGRAPH, "%s", strbuf_text(&b));
-	strbuf_release(&b);
-}
-
 void section_availability(const struct report *r)
 {
 	size_t n = 0;
 
-	if (r->detail == DETAIL_SCREEN) {
-		availability_add_predicted(r);
-		return;
-	}
 	availability_add_states(r);
 	for (size_t i = 0; i < r->f->run->header.plan.n_workloads; i++) {
 		const struct workload_finding *w = &r->f->workloads[i];

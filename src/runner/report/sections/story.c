@@ -154,7 +154,12 @@ static struct message story_outage_length(const struct findings *f,
 		if (total.outage.window)
 			l = setbacks_whole(f, &total, outage_span(&w->outage));
 	}
-	return message_outage(l.ns, l.bar_ns, OUTAGE_IN_PROSE);
+	return message_outage_briefly(l.ns, l.bar_ns, OUTAGE_IN_PROSE);
+}
+
+static bool window_is_pause(const struct findings *f, const struct window *w)
+{
+	return outage_is_pause(window_length(f, w).ns) && !window_lasts_to_the_end(f, w);
 }
 
 /* " (2 of 6 partitions)"; "" if all were unavailable, or it is not about partitions. */
@@ -163,7 +168,8 @@ static struct message story_parts(const struct findings *f, const struct outage_
 	size_t n_all = f->workloads[sum->longest->workload].n_partitions;
 
 	return operation_targets(sum->longest->operation) == TARGETS_PARTITIONS &&
-			       sum->targets.len < n_all
+			       sum->targets.len < n_all &&
+			       !window_is_pause(f, sum->longest)
 		       ? MESSAGE(STORY_PARTS, sum->targets.len, n_all)
 		       : message_text("");
 }
@@ -179,6 +185,9 @@ static bool story_shares_agree(const struct findings *f, const struct outage_sum
 		     window_lasts_to_the_end(f, a->longest) ==
 			     window_lasts_to_the_end(f, b->longest);
 
+	if (window_is_pause(f, a->longest) && window_is_pause(f, b->longest))
+		agree = window_is_silent_broker(f, a->longest) ==
+			window_is_silent_broker(f, b->longest);
 	if (agree && window_is_silent_broker(f, a->longest))
 		return ids_same(&a->targets, &b->targets);
 	return agree;
@@ -266,8 +275,8 @@ static struct message story_outage_what(const struct findings *f,
 				       sentence_time_of_day(
 					       f, outage_start_ns(&sum->first->outage))));
 	if (sum->longest->operation == OPERATION_CONSUME &&
-	    story_outage_is_vague(sum->longest) && !sum->longest->outage.open &&
-	    2 * waited_ns < o->to_ns - o->from_ns)
+	    !window_is_pause(f, sum->longest) && story_outage_is_vague(sum->longest) &&
+	    !sum->longest->outage.open && 2 * waited_ns < o->to_ns - o->from_ns)
 		what = MESSAGE(RECORDS_WAITED_ONLY, what, message_duration(waited_ns));
 	return window_lasts_to_the_end(f,
 				       windows_are_equally_long(sum->last, sum->longest)
@@ -284,6 +293,7 @@ static void story_add_outage(struct story *s, const struct findings *f,
 {
 	struct message what = MESSAGE_NONE;
 	size_t n_told = 0, n_others = 0;
+	struct story_line *line;
 
 	for (struct story_share *x = who->shares; x < who->shares + who->len; x++)
 		if (!x->is_told && n_told++ < NAMES_SHOWN)
@@ -292,8 +302,9 @@ static void story_add_outage(struct story *s, const struct findings *f,
 			n_others += !x->is_told;
 	if (n_others)
 		what = MESSAGE(STORY_OTHER_WORKLOADS, what, n_others);
-	story_add(s, story_outage_begin_ns(f, w), what)->why = sentence_outage_causes(
-		f, g, w);
+	line = story_add(s, story_outage_begin_ns(f, w), what);
+	if (!window_is_pause(f, w))
+		line->why = sentence_outage_causes(f, g, w);
 	for (size_t i = 0; i < who->len; i++)
 		ids_release(&who->shares[i].sum.targets);
 	free(who->shares);
@@ -366,7 +377,6 @@ static void story_add_outages_of(struct story *s, const struct findings *f,
 
 			story_add_outage(s, f, g, w, &who);
 			s->n_outages++;
-			s->n_of_probes += is_probe;
 		} else {
 			s->left_out++;
 		}

@@ -25,8 +25,8 @@ struct story_line {
 struct story {
 	struct story_line *lines;
 	size_t len;
-	/* Lines about outages; those of them that are about probes; those that had no room. */
-	size_t n_outages, n_of_probes, left_out;
+	/* Lines about outages, and those that had no room. */
+	size_t n_outages, left_out;
 };
 
 enum { STORY_OUTAGES = 5 };

@@ -184,15 +184,6 @@ struct sentences story_whole_cluster(const struct findings *f)
 	return all;
 }
 
-/* That nothing is wrong with the cluster is said only if the run has asked, and has passed. */
-static bool pass_rests_on(const struct verdicts *v, unsigned trait)
-{
-	for (size_t i = 0; v->overall == VERDICT_PASS && i < v->len; i++)
-		if (expect_is(v->expect_result[i].expect, trait))
-			return true;
-	return false;
-}
-
 struct sentences story_whole_cluster_short(const struct findings *f,
 					   const struct verdicts *v, bool has_partitions)
 {
@@ -203,8 +194,7 @@ struct sentences story_whole_cluster_short(const struct findings *f,
 
 	if (f->health)
 		return all;
-	if (all.len == 1 && all.at->text.id == MSG_NONE_STAYED_OUT &&
-	    !pass_rests_on(v, EXPECT_OF_ALL_PARTITIONS))
+	if (all.len == 1 && all.at->text.id == MSG_NONE_STAYED_OUT)
 		sentences_release(&all);
 	if (f->cluster_too_small)
 		sentences_add(&all, 0, MESSAGE_PLAIN(CLUSTER_TOO_SMALL));
@@ -215,9 +205,6 @@ struct sentences story_whole_cluster_short(const struct findings *f,
 	else if (d->n_weaknesses > (verdicts_design_failure(v) ? 1 : 0))
 		sentences_add(&all, SENTENCE_BAD,
 			      MESSAGE(ONE_NODE_IS_OUTAGE, cluster_design_mistakes(d)));
-	else if (design_is_sound(f) && has_partitions &&
-		 pass_rests_on(v, EXPECT_OF_DESIGN))
-		sentences_add(&all, 0, MESSAGE_PLAIN(ANY_NODE_CAN_FAIL));
 	if (review_worst(&h->review) && !plan_expectation(&h->plan, EXPECT_OF_REVIEW))
 		sentences_add(&all, SENTENCE_BAD,
 			      MESSAGE(RISKS_IN_FILE, review_rules_text(&h->review)));

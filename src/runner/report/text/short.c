@@ -7,11 +7,10 @@
 
 /* Of a terminal of 24, with a prompt below them. */
 enum { SCREEN_LINES = 23 };
-/* All of the screen of a scenario that has passed, at the usual width; what it may take to tell the outages of writing
- * and reading; and the outages that it keeps in any case: at all, and of writing and reading. */
-enum { PASS_LINES = 38, PASS_LINES_MOST = 46, LEAST_OUTAGES = 2, LEAST_OF_CLIENTS = 3 };
+/* All of the screen of a scenario that has passed, at the usual width. */
+enum { PASS_LINES = 20 };
 /* All of the screen of `check`, for up to CHECK_CLIENTS clients; and what each further one may add, and each sign of a cause. */
-enum { CHECK_LINES = 33, CHECK_CLIENTS = 3, CLIENT_LINES = 4, SIGN_LINES = 2 };
+enum { CHECK_LINES = 32, CHECK_CLIENTS = 3, CLIENT_LINES = 4, SIGN_LINES = 2 };
 
 /* What a screen may do without. Of two sets, the larger number is the better one. */
 enum { WITH_CLUSTER = 1, WITH_CLIENTS = 2, WITH_TIMELINE = 4, WITH_PATH = 8 };
@@ -21,8 +20,8 @@ struct screen {
 	bool is_check;
 	unsigned with;
 	struct sentences findings;
-	size_t n_shown, n_outages;
-	/* without predictions, the values of expectations, and events that the timeline shows */
+	size_t n_shown, n_outages, cluster_rows;
+	/* without the values of expectations, and events that the timeline shows */
 	bool is_terse;
 };
 
@@ -43,8 +42,7 @@ static void short_print_sections(const struct text *t, bool is_terse)
 {
 	for (enum section_id id = 0; id < SECTION_COUNT; id++) {
 		if (id == SECTION_APPLICATION || id == SECTION_EXPECTATIONS ||
-		    id == SECTION_NEXT_STEPS ||
-		    (is_terse && (id == SECTION_AVAILABILITY || id == SECTION_ASKED)))
+		    id == SECTION_NEXT_STEPS || (is_terse && id == SECTION_ASKED))
 			continue;
 		(void)tree_add_entry(t->tree, section_label(id), ENTRY_COLUMN, "");
 		tree_open(t->tree);
@@ -100,9 +98,8 @@ static void short_print_notes(const struct text *t)
 static void short_print_files(const struct text *t, const struct screen *s)
 {
 	if (s->dir)
-		(void)tree_add(t->tree, BLOCK_RAW,
-			       "%-*s%s/report.html\n%-*skchaos report %s\n", ENTRY_COLUMN,
-			       "page", s->dir, ENTRY_COLUMN, "details", s->dir);
+		(void)tree_add(t->tree, BLOCK_RAW, "%-*s%s/report.html\n", ENTRY_COLUMN,
+			       "details", s->dir);
 	else if (s->is_check)
 		(void)tree_add_entry(t->tree, "details", ENTRY_COLUMN, "kchaos report");
 }
@@ -123,12 +120,9 @@ static void short_print_body(const struct text *t, const struct screen *s)
 {
 	const struct report r = short_report(t, t->tree);
 
-	/* The progress above has times in the same column. */
-	if (s->dir && !s->is_check)
-		tree_add_heading(t->tree, 1, "what happened", NULL);
 	section_story_within(&r, s->n_outages, !s->is_terse);
 	if (s->with & WITH_TIMELINE)
-		short_print_timeline(t, s->with & WITH_CLUSTER);
+		short_print_timeline(t, s->with & WITH_CLUSTER ? s->cluster_rows : 0);
 	if (s->with & WITH_CLIENTS)
 		short_print_entries(&r, SECTION_APPLICATION);
 	if (s->is_check && s->with & WITH_PATH)
@@ -173,8 +167,7 @@ static bool screen_fits(const struct text *t, const struct screen *s)
 	size_t most = SCREEN_LINES, clients = 0;
 
 	if (s->is_check) {
-		/* The line "page" is counted in any case, so a stored run shows the same. */
-		most = s->dir ? CHECK_LINES : CHECK_LINES - 1;
+		most = CHECK_LINES;
 		for (struct subject c = {0}; subject_next_client(t->f, &c);)
 			most += (++clients > CHECK_CLIENTS ? CLIENT_LINES : 0) +
 				SIGN_LINES * client_count_signs(c.client);
@@ -182,28 +175,23 @@ static bool screen_fits(const struct text *t, const struct screen *s)
 	return screen_count_lines(t, s, t->width, s->is_check) <= most;
 }
 
-/* The same on every terminal, and for the stored run. */
-static bool screen_of_pass_fits(const struct text *t, struct screen s, size_t most)
+/* The same on every terminal, and for the stored run, which lacks the line of the report. */
+static bool screen_of_pass_fits(const struct text *t, struct screen s)
 {
 	s.dir = NULL;
-	return screen_count_lines(t, &s, layout_columns(0), true) <= most;
+	return screen_count_lines(t, &s, layout_columns(0), true) < PASS_LINES;
 }
 
-/* Probes give way first, then details, then the outages of writing and reading. Actions never do. */
+/* The timeline has each outage, so their lines give way early. Actions never do. */
 static void screen_fit_pass(const struct text *t, struct screen *s)
 {
-	SCOPED(story_release) struct story all = {};
-
-	story_make(&all, t->f);
-	s->n_outages = all.n_outages;
-	while (s->n_outages > LEAST_OUTAGES &&
-	       s->n_outages > all.n_outages - all.n_of_probes &&
-	       !screen_of_pass_fits(t, *s, PASS_LINES))
+	while (s->n_outages > 1 && !screen_of_pass_fits(t, *s))
 		s->n_outages--;
-	s->is_terse = !screen_of_pass_fits(t, *s, PASS_LINES);
-	while (s->is_terse && s->n_outages > LEAST_OF_CLIENTS &&
-	       !screen_of_pass_fits(t, *s, PASS_LINES_MOST))
-		s->n_outages--;
+	s->is_terse = !screen_of_pass_fits(t, *s);
+	while (s->cluster_rows > 1 && !screen_of_pass_fits(t, *s))
+		s->cluster_rows--;
+	if (!screen_of_pass_fits(t, *s))
+		s->n_outages = 0;
 }
 
 /* Findings give way last, from the least one up, each together with its first fix. */
@@ -234,11 +222,12 @@ void report_text_short(const struct findings *f, const struct verdicts *v,
 			   story_findings(f, v),
 			   0,
 			   STORY_OUTAGES,
+			   CLUSTER_ROWS,
 			   false};
 
 	s.n_shown = s.findings.len;
 	screen_fit(&t, &s);
-	if (s.dir && s.is_check)
+	if (s.dir)
 		(void)tree_add(&tree, BLOCK_RAW, "\n");
 	short_print_body(&t, &s);
 	text_verdict(&t, NULL, &s.findings, s.n_shown);

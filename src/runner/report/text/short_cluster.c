@@ -171,7 +171,7 @@ static void cluster_add_row(const char *label, size_t label_width,
 }
 
 void short_print_cluster(const struct char_timeline *s, size_t label_width,
-			 struct strbuf *out)
+			 size_t most_rows, struct strbuf *out)
 {
 	static const struct {
 		const char *label;
@@ -179,10 +179,10 @@ void short_print_cluster(const struct char_timeline *s, size_t label_width,
 	} rows[] = {
 		{"nodes down", cluster_fill_nodes},
 		{"controller", cluster_fill_controller},
-		{"smallest ISR", cluster_fill_isr},
+		{"in-sync replicas", cluster_fill_isr},
 	};
 
-	for (size_t i = 0; s->f->observed && i < ARRAY_LEN(rows); i++) {
+	for (size_t i = 0; s->f->observed && i < ARRAY_LEN(rows) && i < most_rows; i++) {
 		struct cluster_cell *cells = xcalloc(s->cells, sizeof(*cells));
 
 		rows[i].fill(s, cells);

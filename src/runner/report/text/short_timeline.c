@@ -11,23 +11,31 @@
 #include "runner/report/timeline/char_timeline.h"
 
 enum {
-	LABEL_LEAST = 12, /* "smallest ISR" */
+	LABEL_LEAST = 16, /* "in-sync replicas" */
 
 	LABEL_MOST = 22,
-	AFTER_ROW = 14, /* "  ~19.60 s out" */
+	AFTER_ROW = 16, /* "  longest outage" */
 };
 
-/* "checkout acks=all"; for consumers and requests, the operation. A long name stands alone. Caller frees. */
+/* "checkout writes". A long name stands alone. Caller frees. */
 static char *short_label(const struct text *t, size_t i)
 {
-	const struct workload_plan *w = &t->plan->workloads[i];
-	char *label = w->kind == WORKLOAD_PRODUCE
-			      ? xasprintf("%s acks=%s", w->name, acks_name(w->acks))
-			      : xasprintf("%s %s", w->name,
-					  operation_name(t->f->workloads[i].operation));
+	static const char *const does[OPERATION_COUNT] = {
+		[OPERATION_PRODUCE] = "writes",
+		[OPERATION_CONSUME] = "reads",
+		[OPERATION_METADATA] = "lists topics",
+		[OPERATION_DESCRIBE] = "asks quorum",
+		[OPERATION_ADMIN] = "configures",
+		[OPERATION_NEW_CLIENT] = "connects",
+		[OPERATION_GROUP] = "joins groups",
+		[OPERATION_HTTP] = "requests",
+		[OPERATION_COMMAND] = "requests",
+		[OPERATION_RECORD] = "writes"};
+	const char *name = t->plan->workloads[i].name;
+	char *label = xasprintf("%s %s", name, does[t->f->workloads[i].operation]);
 
 	if (layout_width(label) > LABEL_MOST)
-		label[strlen(w->name)] = '\0';
+		label[strlen(name)] = '\0';
 	return label;
 }
 
@@ -65,24 +73,25 @@ static void short_pad_name(struct strbuf *out, const char *label, size_t width)
 	strbuf_addstr(out, end);
 }
 
-/* A name that has no room gives way to its number, which is added to `key` unless the scenario has chosen it. */
+/* A name that has no room gives way to a number of the scenario's own, or else is cut. */
 static void short_print_phase(const struct text *t, size_t phase, size_t room,
-			      struct strbuf *key, struct strbuf *out)
+			      struct strbuf *out)
 {
-	const char *name = t->plan->phases[phase].name, *shown = name;
-	char *number = phase_number_text(t->plan, phase, LANG_EN);
+	enum { LETTERS_LEAST = 4 };
+	const char *shown = t->plan->phases[phase].name;
+	SCOPED(text_free) char *number = phase_number_text(t->plan, phase, LANG_EN);
 
-	if (layout_width(name) > room)
+	if (layout_width(shown) > room && phases_have_own_numbers(t->plan, LANG_EN))
 		shown = layout_width(number) <= room ? number : "";
-	if (shown == number && !phases_have_own_numbers(t->plan, LANG_EN))
-		strbuf_addf(key, "%s%s %s", key->len ? "; " : "", number, name);
-	strbuf_addf(out, "|%s%*s", shown, (int)(room - layout_width(shown)), "");
-	free(number);
+	else if (layout_width(shown) > room && room < LETTERS_LEAST)
+		shown = "";
+	strbuf_addch(out, '|');
+	layout_pad(out, shown, room);
 }
 
-/* "|1  |one node down": each phase from the column that it begins in. */
+/* "|steady |one node down": each phase from the column that it begins in. */
 static void short_print_phases(const struct text *t, const struct char_timeline *s,
-			       size_t width, struct strbuf *key, struct strbuf *out)
+			       size_t width, struct strbuf *out)
 {
 	size_t at = 0;
 
@@ -98,7 +107,7 @@ static void short_print_phases(const struct text *t, const struct char_timeline 
 		if (from < at || to <= from)
 			continue;
 		strbuf_addf(out, "%*s", (int)(from - at), "");
-		short_print_phase(t, i, to - from - 1, key, out);
+		short_print_phase(t, i, to - from - 1, out);
 		at = to;
 	}
 	layout_end_line(out);
@@ -115,7 +124,7 @@ static void short_print_axis(const struct text *t, const struct char_timeline *s
 	layout_pad(out, strbuf_text(&axis), s->cells + 2);
 	for (size_t i = 0; i < t->plan->n_workloads; i++)
 		if (setbacks_of_run(t->f, i).outage.ns) {
-			strbuf_addstr(out, "longest");
+			strbuf_addstr(out, "longest outage");
 			break;
 		}
 	layout_end_line(out);
@@ -132,8 +141,8 @@ static void short_print_row(const struct text *t, const struct char_timeline *s,
 	strbuf_addstr(out, "  ");
 	char_timeline_row(s, ROW_WORKLOAD, i, out);
 	if (l.ns > 0)
-		strbuf_addf(out, "  " BAD_TEXT("%s out"),
-			    OUTAGE_TEXT(l.ns, l.bar_ns, OUTAGE_IN_COLUMN));
+		strbuf_addf(out, "  " BAD_TEXT("%s"),
+			    message_outage_briefly(l.ns, l.bar_ns, OUTAGE_IN_COLUMN).en);
 	strbuf_addch(out, '\n');
 	free(label);
 }
@@ -153,7 +162,7 @@ static void short_print_your_row(const struct text *t, const struct char_timelin
 	char_timeline_row(s, ROW_YOURS, i, out);
 	if (longest_ns)
 		strbuf_addf(out, "  " BAD_TEXT("%s"),
-			    OUTAGE_TEXT(longest_ns, 0, OUTAGE_IN_COLUMN));
+			    message_outage_briefly(longest_ns, 0, OUTAGE_IN_COLUMN).en);
 	layout_end_line(out);
 	timeline_row_release(&r);
 	free(label);
@@ -233,10 +242,10 @@ static bool text_any_has_due_times(const struct text *t)
 	return false;
 }
 
-void short_print_timeline(const struct text *t, bool with_cluster)
+void short_print_timeline(const struct text *t, size_t cluster_rows)
 {
 	size_t width = short_label_width(t), shown = 0, yours = watch_rows_count(t->f);
-	struct strbuf lines = STRBUF_INIT, key = STRBUF_INIT;
+	SCOPED(strbuf_release) struct strbuf lines = STRBUF_INIT;
 	struct char_timeline s;
 
 	if ((!text_any_has_due_times(t) && !yours) || t->f->end_ns <= t->f->begin_ns)
@@ -245,9 +254,8 @@ void short_print_timeline(const struct text *t, bool with_cluster)
 	if (s.cells == 0)
 		return;
 	short_print_axis(t, &s, width, &lines);
-	short_print_phases(t, &s, width, &key, &lines);
-	if (with_cluster)
-		short_print_cluster(&s, width, &lines);
+	short_print_phases(t, &s, width, &lines);
+	short_print_cluster(&s, width, cluster_rows, &lines);
 	for (size_t i = 0; i < t->plan->n_workloads; i++)
 		if (!t->f->workloads[i].perf && shown++ < SCREEN_WORKLOADS)
 			short_print_row(t, &s, i, width, &lines);
@@ -259,12 +267,4 @@ void short_print_timeline(const struct text *t, bool with_cluster)
 		strbuf_addf(&lines, "and %zu more of yours\n", yours - SCREEN_WORKLOADS);
 	short_print_legend(t, &s, width + 2, &lines);
 	(void)tree_add(t->tree, BLOCK_RAW, "%s\n", strbuf_text(&lines));
-	if (key.len) {
-		char *text = styled_of_plain(strbuf_text(&key));
-
-		(void)tree_add_entry(t->tree, "phases", ENTRY_COLUMN, text);
-		free(text);
-	}
-	strbuf_release(&key);
-	strbuf_release(&lines);
 }

@@ -27,10 +27,11 @@ void text_verdict(const struct text *t, const char *name,
 #define TEXT_PARAGRAPH(t, ...) (void)tree_add((t)->tree, BLOCK_ITEM, __VA_ARGS__)
 
 /* short_timeline.c */
-void short_print_timeline(const struct text *t, bool with_cluster);
+void short_print_timeline(const struct text *t, size_t cluster_rows);
 
-/* short_cluster.c */
+/* short_cluster.c: the first rows of these: nodes that are down, the controller, in-sync replicas. */
+enum { CLUSTER_ROWS = 3 };
 void short_print_cluster(const struct char_timeline *s, size_t label_width,
-			 struct strbuf *out);
+			 size_t most_rows, struct strbuf *out);
 
 #endif
