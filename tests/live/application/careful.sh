@@ -1,6 +1,6 @@
 #!/bin/bash
 # `kchaos check` with its default options passes four applications that follow the manuals of their client libraries.
-# LIBRARIES chooses some, with commas. SLOW=1 halves the speed of two cores. Needs Maven, a JDK, npm and Go.
+# APPS chooses some. SLOW=1 halves the speed of two cores. Needs Maven, a JDK, npm and Go.
 # Covers: src/application/cli/cmd_check src/application/run/client_waits src/application/analyse/clients/ tests/data/applications/careful/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
@@ -9,12 +9,6 @@ set -uo pipefail
 . "$here/frameworks_lib.sh"
 live "$top/compose/image/helper.sh" || exit 3
 
-# For the other scripts, prepare.sh among them, LIBRARIES is the folder of libraries.sh. A path keeps that meaning.
-chosen=(python java kafkajs franz-go)
-if [[ -n ${LIBRARIES:-} && $LIBRARIES != */* ]]; then
-	IFS=', ' read -ra chosen <<<"$LIBRARIES"
-	unset LIBRARIES
-fi
 is_slow() { [ "${SLOW:-0}" = 1 ]; }
 
 # check_careful NAME LIBRARY
@@ -30,7 +24,7 @@ check_careful() {
 
 invoices() { field "$1" 'sum(s["found"] for a in r["arrivals"] for s in a["stages"] if s["name"] == "table invoices" and s["observed"])'; }
 
-for library in "${chosen[@]}"; do
+for library in ${APPS:-python java kafkajs franz-go}; do
 	name=$library
 	if is_slow; then name+=-slow; fi
 	if is_live && [ "$library" = franz-go ] && ! command -v go >/dev/null; then
