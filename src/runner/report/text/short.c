@@ -188,10 +188,12 @@ static void screen_fit_pass(const struct text *t, struct screen *s)
 	while (s->n_outages > 1 && !screen_of_pass_fits(t, *s))
 		s->n_outages--;
 	s->is_terse = !screen_of_pass_fits(t, *s);
-	while (s->cluster_rows > 1 && !screen_of_pass_fits(t, *s))
-		s->cluster_rows--;
+	s->cluster_rows = 1;
 	if (!screen_of_pass_fits(t, *s))
 		s->n_outages = 0;
+	for (struct screen more = *s;
+	     ++more.cluster_rows <= CLUSTER_ROWS && screen_of_pass_fits(t, more);)
+		*s = more;
 }
 
 /* Findings give way last, from the least one up, each together with its first fix. */
