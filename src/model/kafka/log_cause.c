@@ -2,26 +2,9 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "base/system_text.h"
+#include "model/kafka/log_format.h"
 
 #include <stdio.h>
-
-/* By reliability. Of several lines with one sign the first counts, because later ones are its consequences. */
-static const char *const signs[] = {
-	"ConfigException:",
-	"java.lang.IllegalArgumentException:",
-	"requirement failed:",
-	"InconsistentClusterIdException:",
-	"InvalidReplicationFactorException:",
-	"java.lang.OutOfMemoryError",
-	SYSTEM_TEXT_NO_SPACE,
-	"AccessDeniedException:",
-	"entrypoint:",
-	"Exception in thread \"main\"",
-	"KafkaException:",
-	" FATAL ",
-	" ERROR ",
-};
 
 enum { JOINED_LINE_MIN = 300 }; /* bytes */
 
@@ -56,69 +39,45 @@ static size_t length_in_words(const char *line, size_t max)
 }
 
 /* The images of Apache and Confluent join all output of the formatting into one long line, in which the cause
- * comes late: from the word with `sign` on, or without one the last words that fit. */
-static const char *cause_in_joined_line(const char *line, size_t n,
-					const char *sign /* or NULL */, size_t cap)
+ * comes late: from the first exception on, or without one the last words that fit. */
+static const char *cause_in_joined_line(const char *line, size_t n, size_t cap)
 {
-	const char *at = sign;
+	const char *at;
 
-	if (!sign) {
-		at = line + n - cap;
-		at += strcspn(at, " \r\n");
-		return *at == ' ' ? at + 1 : line;
-	}
-	while (at > line && at[-1] != ' ')
-		at--;
-	return at;
-}
-
-/* A logger's line often says only that something has failed, and the exception below it says what. */
-static const char *line_or_its_exception(const char *line)
-{
-	const char *next = line + strcspn(line, "\n");
-
-	if (*line != '[' || !*next++)
-		return line;
-
-	size_t name = strcspn(next, ": \r\n");
-	SCOPED(text_free) char *type = xstrndup(next, name);
-
-	return next[name] == ':' &&
-			       (str_ends(type, "Exception") || str_ends(type, "Error"))
-		       ? next
-		       : line;
-}
-
-static const char *log_find_sign(const char *log)
-{
-	const char *sign = nullptr;
-
-	for (size_t i = 0; i < ARRAY_LEN(signs) && !sign; i++)
-		sign = strstr(log, signs[i]);
-	return sign;
+	for (at = line; at < line + n; at += strcspn(at, " \r\n") + 1)
+		if (log_line_is_exception(at))
+			return at;
+	at = line + n - cap;
+	at += strcspn(at, " \r\n");
+	return *at == ' ' ? at + 1 : line;
 }
 
 bool log_has_error(const char *log)
 {
-	return log_find_sign(log);
+	SCOPED(text_free) char *error = log_fatal_error(log, 1);
+
+	return error;
+}
+
+/* A script that gives up may refer to the output of the command before. */
+static const char *log_last_words(const char *log)
+{
+	const char *at = log_last_line(log);
+
+	if (at > log && strstr(at, "see above"))
+		at = line_begin(log, at - 1);
+	return at + strspn(at, " \t");
 }
 
 void log_cause(const char *log, char *out, size_t cap)
 {
-	const char *at, *sign = log_find_sign(log);
-	size_t n;
+	constexpr size_t error_chars = 270; /* with its root, it fits the usual `cap` */
+	SCOPED(text_free) char *error = log_fatal_error(log, error_chars);
+	const char *at = error ? error : log_last_words(log);
+	size_t n = strcspn(at, "\r\n");
 
-	at = sign ? line_begin(log, sign) : log_last_line(log);
-	n = strcspn(at, "\r\n");
-	if (at > log && n > 9 && strncmp(at + n - 9, "see above", 9) == 0)
-		at = line_begin(log, at - 1);
-	at = line_or_its_exception(at);
-	while (*at == ' ' || *at == '\t')
-		at++;
-	n = strcspn(at, "\r\n");
-	if (n >= cap && n > JOINED_LINE_MIN) {
-		at = cause_in_joined_line(at, n, sign && sign < at + n ? sign : NULL,
-					  cap);
+	if (!error && n >= cap && n > JOINED_LINE_MIN) {
+		at = cause_in_joined_line(at, n, cap);
 		n = strcspn(at, "\r\n");
 	}
 	if (n >= cap)

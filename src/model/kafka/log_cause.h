@@ -8,9 +8,8 @@
 
 #include "base/base.h"
 
-/* The line of a node's log that most likely has the cause of its end: an exception of Kafka's, a
- * line at FATAL or ERROR, a message of the entrypoint; else the last line. "" when the log is empty;
- * what does not fit is cut off between words. */
+/* Why a node has ended: log_fatal_error(), or else the last line of its log. "" when the log is empty; what does not fit is
+ * cut off between words. */
 void log_cause(const char *log, char *out, size_t cap);
 /* Otherwise log_cause() gives its last line. */
 [[nodiscard]] bool log_has_error(const char *log);
@@ -23,6 +22,10 @@ const char *log_last_message(const char *log);
 /* log_crash.c: the last error of any program, followed by the root of its chain. It has about `max_chars`,
  * and is harmless on a terminal. NULL: the log has no error. Caller frees. */
 char *log_last_error(const char *log, size_t max_chars);
+
+/* The same for a server, which logs many errors that it survives: its first exception that was uncaught or an ERROR, because later ones
+ * are its consequences; or else its first ERROR. */
+char *log_fatal_error(const char *log, size_t max_chars);
 
 /* The same for the first or last error in `log` whose words, apart from numbers, are in no earlier one, nor in one of `before`.
  * Without one, the first new line that has no level and says in words that something failed. */

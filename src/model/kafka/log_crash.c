@@ -10,7 +10,7 @@
 #include <ctype.h>
 
 /* Without colours and empty lines. */
-static struct text_list crash_lines(const char *log)
+static struct text_list crash_split(const char *log)
 {
 	struct text_list lines = {0};
 	struct strbuf line = STRBUF_INIT;
@@ -46,6 +46,47 @@ static const char *crash_line_cause(const char *line)
 			return text + strlen(signs[i]);
 	}
 	return NULL;
+}
+
+static bool crash_line_is_frame(const char *line)
+{
+	return *line != 'a' && str_starts(crash_unindented(line), "at ");
+}
+
+/* The message of an exception lasts until its first frame. Returns the line after that message. */
+static size_t crash_message_end(const struct text_list *l, size_t i)
+{
+	enum { MESSAGE_LINES_MAX = 50 };
+
+	if (!log_line_is_exception(l->items[i]) && !crash_line_cause(l->items[i]))
+		return i + 1;
+	for (size_t k = i + 1; k < l->len && k < i + MESSAGE_LINES_MAX; k++) {
+		if (crash_line_is_frame(l->items[k]))
+			return k;
+		if (log_line_level(l->items[k]) != LINE_HAS_NO_LEVEL ||
+		    log_line_is_exception(crash_unindented(l->items[k])) ||
+		    crash_line_cause(l->items[k]))
+			break;
+	}
+	return i + 1;
+}
+
+/* A message of several lines is one line here. */
+static struct text_list crash_lines(const char *log)
+{
+	SCOPED(text_list_release) struct text_list all = crash_split(log);
+	struct text_list lines = {0};
+
+	for (size_t i = 0; i < all.len;) {
+		const size_t end = crash_message_end(&all, i);
+		struct strbuf line = STRBUF_INIT;
+
+		strbuf_addstr(&line, all.items[i++]);
+		while (i < end)
+			strbuf_addf(&line, " %s", crash_unindented(all.items[i++]));
+		*GROW(lines.items, lines.len) = strbuf_detach(&line);
+	}
+	return lines;
 }
 
 /* What a runtime, a launcher or a database driver adds to an error. */
@@ -123,7 +164,7 @@ static bool crash_line_is_error(const struct text_list *l, size_t i)
 	if (level != LINE_HAS_NO_LEVEL)
 		return level == LINE_IS_ERROR;
 	return crash_line_has_trace(l->items[i]) ||
-	       (i + 1 < l->len && str_starts(crash_unindented(l->items[i + 1]), "at "));
+	       (i + 1 < l->len && crash_line_is_frame(l->items[i + 1]));
 }
 
 /* Python's. The last trace of a line that was cut off has no exception. */
@@ -284,6 +325,27 @@ static bool crash_line_continues(const struct text_list *l, size_t i)
 	       log_line_level(l->items[i - 1]) != LINE_HAS_NO_LEVEL;
 }
 
+/* An exception that is logged below another level than ERROR is one that the process has dealt with. */
+static bool crash_line_is_fatal_exception(const struct text_list *l, size_t i)
+{
+	if (crash_line_continues(l, i) && !str_starts(l->items[i], "Exception in thread"))
+		return log_line_level(l->items[i - 1]) == LINE_IS_ERROR;
+	return log_line_is_exception(l->items[i]);
+}
+
+char *log_fatal_error(const char *log, size_t max_chars)
+{
+	SCOPED(text_list_release) struct text_list l = crash_lines(log);
+
+	for (size_t i = 0; i < l.len; i++)
+		if (crash_line_is_fatal_exception(&l, i))
+			return crash_quote_text(&l, i, max_chars);
+	for (size_t i = 0; i < l.len; i++)
+		if (log_line_level(l.items[i]) == LINE_IS_ERROR)
+			return crash_quote_text(&l, i, max_chars);
+	return nullptr;
+}
+
 /* Its first words that have no digit. Caller frees. */
 static char *crash_error_kind(const char *line)
 {
@@ -359,11 +421,23 @@ static size_t crash_find_new_error(const struct text_list *l, struct text_list *
 	return found;
 }
 
+/* Of the trace below a logger's line. Python prints the root first. */
+static const char *crash_root_below(const struct text_list *l, size_t i)
+{
+	const bool has_traceback = i + 1 < l->len &&
+				   str_starts(l->items[i + 1], "Traceback");
+
+	for (size_t k = i + 2; has_traceback && k < l->len; k++)
+		if (!crash_line_is_trailer(l->items[k]))
+			return l->items[k];
+	return crash_root(l, i + crash_line_continues(l, i + 1));
+}
+
 /* Time and thread would take the room of the message. */
 static char *crash_quote_logged(const struct text_list *l, size_t i, size_t max_chars)
 {
 	const char *level = strstr(l->items[i], "ERROR "), *text;
-	const char *root = crash_root(l, i + crash_line_continues(l, i + 1));
+	const char *root = crash_root_below(l, i);
 	struct strbuf out = STRBUF_INIT;
 
 	if (!level)

@@ -341,7 +341,7 @@ TEST(the_exception_counts_more_than_what_follows_it)
 	char out[80];
 
 	log_cause(
-		"INFO a\norg.apache.kafka.common.config.ConfigException: Invalid value\n"
+		"ERROR a\norg.apache.kafka.common.config.ConfigException: Invalid value\n"
 		"\tat x\n[2026] ERROR Exiting (kafka.Kafka$)\n",
 		out, sizeof(out));
 	ck_assert_str_eq(out,

@@ -62,6 +62,10 @@ static const struct {
 	 "KeyError: 2"},
 	{"%3|1.2|FAIL|rdkafka#consumer-1| refused\n%6|1.3|FAIL|rdkafka#consumer-1| Disconnected\n",
 	 "%3|1.2|FAIL|rdkafka#consumer-1| refused"},
+	{"Traceback (most recent call last):\n  File \"a.py\"\nAssertionError\n\nThe above exception was the direct cause of the following exception:\n\nTraceback (most recent call last):\n  File \"a.py\"\nRuntimeError: handler failed\n",
+	 "RuntimeError: handler failed; caused by: AssertionError"},
+	{"a.ConnectException: Exiting\n  at A\nCaused by: java.io.IOException: HTTP 502:\n<html>\n</html>\n  at B\n",
+	 "a.ConnectException: Exiting; caused by: java.io.IOException: HTTP 502: <html> </html>"},
 	{"a banner\n1 INFO no ERROR so far\n", NULL},
 	{"", NULL},
 };
@@ -72,6 +76,21 @@ LOOP_TEST(a_crash_quotes_its_last_error_and_the_root, ARRAY_LEN(crashes))
 
 	ck_assert_pstr_eq(quote, crashes[_i].quote);
 	free(quote);
+}
+
+TEST(the_end_of_a_node_has_its_root_whatever_that_says)
+{
+	char cause[300];
+
+	log_cause(
+		"[1] INFO Error sending fetch request\njava.io.IOException: disconnected\n\tat A\n"
+		"[2] ERROR Error while appending\na.KafkaStorageException: append\n\tat B\n"
+		"Caused by: java.io.IOException: Too many open files\n\tat C\n"
+		"[3] WARN Stopping\njava.io.IOException: closed\n\tat D\n[4] ERROR Shutdown broker\n",
+		cause, sizeof(cause));
+	ck_assert_str_eq(
+		cause,
+		"a.KafkaStorageException: append; caused by: java.io.IOException: Too many open files");
 }
 
 TEST(only_a_fatal_error_ends_a_client)
@@ -120,6 +139,9 @@ static const struct {
 	{"",
 	 "Exception in thread reader:\nTraceback (most recent call last):\n  File \"a.py\"\nKeyError: 'id'\n",
 	 true, "KeyError: 'id'"},
+	{"",
+	 "1 ERROR handler failed\nTraceback (most recent call last):\n  File \"a.py\"\nAssertionError\nThe above exception was the direct cause\nTraceback (most recent call last):\n  File \"a.py\"\nRuntimeError: x\n",
+	 false, "handler failed; caused by: AssertionError"},
 	{"stored 1\n",
 	 "stored 2\ncould not store 3 (2013, 'Lost connection')\ncould not store 3 (0, '')\n",
 	 true, "could not store 3 (2013, 'Lost connection')"},
