@@ -87,7 +87,7 @@
 	X(TRY_BOOTSTRAP, "try-bootstrap", 0, NULL,                                                                            \
 	  "add a start while its first broker is down")                                                                       \
 	X(SKIP, "skip", 0, "FAULTS",                                                                                          \
-	  "leave out, with commas: refused-writes, database, sessions, restart, deployment, second-instance, replay, poison") \
+	  "leave out: refused-writes, database, sessions, restart, deployment, second-instance, replay, poison") \
 	X(DATA, "data", 0, "MODE", "your folders and volumes: copy, empty or in-place")                                       \
 	X(IN_PLACE, "in-place", 0, "PATH", "do not copy this path or volume")                                                 \
 	X(ALLOW_OUTSIDE, "allow-outside", 0, "H",                                                                             \

@@ -1,7 +1,7 @@
 #!/bin/bash
 # On PostgreSQL and MariaDB: large tables, binary UUIDs and unusual logins are read, each reader and branch is judged by
 # itself, and a PASS names what it does not cover. The workers' logs are the truth. CASES chooses some.
-# Covers: src/application/arrival/table_ src/application/arrival/stage_roles src/application/run/run_tables src/application/stores/ tests/data/applications/stores/
+# Covers: src/application/fault/expire_sessions src/application/arrival/table_ src/application/arrival/stage_roles src/application/run/run_tables src/application/stores/ tests/data/applications/stores/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -21,6 +21,6 @@ holds "a graceful shutdown has only the reasons of a handover" \
 
 measure controller run controller-outage --cluster cluster.yaml "${allow:-}"
 passes
-says 'kafka[1-3] became the active controller'
+check "the page tells of the new controller" grep -qE 'kafka[1-3] became the active controller' "$work/controller/report.html"
 has_reasons_of_a_crash
 live check "nothing is left" nothing_of_runs

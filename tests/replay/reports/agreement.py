@@ -101,7 +101,7 @@ def whole_or_cut(label: str) -> str:
 def compare_rows(r: Reports, name: str, kind: str, bars: list[Bar], is_watched: bool) -> Iterator[str]:
     named = whole_or_cut(f"{kind} {name}") if is_watched else rf"(?!topic )\S+ {re.escape(name)}"
     for where, report, label, scale in (
-            ("the screen", r.short, named if is_watched else rf"{name} \S*", r"([\d.]+) (s) a column"),
+            ("the screen", r.short, named if is_watched else rf"{name}[a-z ]*", r"([\d.]+) (s) a column"),
             ("the text", r.text, f"  {named}", r"one column is ([\d.]+) (s)"),
             ("the write-up", r.writeup, named, r"A column is ([\d.]+) (m?s)")):
         row, column = re.search(rf"^{label} +({ROW})", report, re.MULTILINE), re.search(scale, report)
@@ -133,10 +133,10 @@ def compare_longest(r: Reports, name: str) -> Iterator[str]:
     if f"<li>{sentence[1]}.</li>" not in r.page:
         yield f"the page lacks the write-up's conclusion: {sentence[1]}"
     longest = re.search(r"longest outage (.*?)( ±| \()", sentence[1])
-    shown = re.search(rf"^{name} \S* +{ROW}  ~?(.*?) out", r.short, re.MULTILINE)
+    shown = re.search(rf"^{name}[a-z ]* {ROW}  ~?(.+)$", r.short, re.MULTILINE)
     if " s a column" not in r.short:
         return  # compare_rows() judges that
-    if bool(longest) != bool(shown) or (longest and shown and shown[1] != longest[1]):
+    if bool(longest) != bool(shown) or (longest and shown and shown[1] != re.sub(r"^[\d.]+ ms$", "under 1 s", longest[1])):
         yield f"{name}: the screen has {shown and shown[1]} out, the write-up: {sentence[1]}"
 
 
@@ -154,22 +154,11 @@ def compare_clients(r: Reports, results: dict) -> Iterator[str]:
                         if "".join(line.split()) not in "".join(report.split()))
 
 
-def gave_way(line: str, screen: str, results: dict) -> bool:
-    """To fit, the screen of a pass may count an outage instead, if it shows two that matter more: longer ones, or any
-    instead of a probe's. An action never gives way."""
-    length = re.compile(r"unavailable for ([\d.]+) (m?s)")
-    outage = length.search(line)
-    is_terse = results["verdict"] == "pass" and " controller |" in screen and " predicted " not in screen
-    if is_terse and re.search(r"became the active controller|in sync again", line):
-        return True  # the rows of the cluster show it
-    if is_terse and re.search(r"^group \S+ lost a member|^\d+ commits? of \S+ failed", line):
-        return True  # details of an outage
-    if results["verdict"] != "pass" or not re.search(r"more outages? not shown", screen) or not (outage or "no answer from" in line):
-        return False
-    probes = {x["name"] for x in results["workloads"] if x["plane"] in ("metadata", "describe", "admin", "group", "new-client")}
-    seconds = {"s": 1, "ms": 0.001}
-    least = float(outage[1]) * seconds[outage[2]] if outage and re.split("[ ,:]", line)[0] not in probes else 0
-    return sum(float(shown) * seconds[unit] > least for shown, unit in length.findall(screen)) >= 2
+def gave_way(line: str, results: dict) -> bool:
+    """The screen of a pass leaves outages, and what the rows of the cluster show, to its timeline. An action never gives way."""
+    details = (r"unavailable for|no answer from|became the active controller|in sync again"
+               r"|^group \S+ lost a member|^\d+ commits? of \S+ failed")
+    return results["verdict"] == "pass" and bool(re.search(details, line))
 
 
 def compare(r: Reports) -> Iterator[str]:
@@ -183,7 +172,7 @@ def compare(r: Reports) -> Iterator[str]:
     yield from compare_clients(r, results)
     screen = " ".join(r.short.split())
     for line in re.findall(r"<li><b>[^<]*</b> <span>([^<]*)", r.page):
-        if " ".join(line.split()) not in screen and not is_about_application(results) and not gave_way(line, screen, results):
+        if " ".join(line.split()) not in screen and not is_about_application(results) and not gave_way(line, results):
             yield f"the screen lacks the page's line: {line}"
 
 

@@ -16,10 +16,11 @@ import drawn
 import kept
 
 COLUMNS, LINES = 80, 24
-# The prompt takes a line, and `kchaos run` names the page and the details in two more.
-VISIBLE = LINES - 3
+# The prompt takes a line, and `kchaos run` names the report in another.
+VISIBLE = LINES - 2
 # Of `check` with up to three clients, without the line that names the page; for each further client, and each sign of a cause.
 CHECK_LINES, CLIENT_LINES, SIGN_LINES = 32, 4, 2
+PASS_LINES = 20
 FIX = ("    Fix: ", "    Hint: ")
 VERDICT = re.compile(r"(PASS|FAIL|INCONCLUSIVE)  ")
 # An action that is told by its keyword: "+6.0 s  rate kafka3".
@@ -38,10 +39,10 @@ SENTENCES = {
 # Within the last lines.
 ENDINGS = {
     "load-test": [r"load test perf: \d+ records/s \([\d.]+ MiB/s\); latency: median [\d.]+ m?s, 99 % within"],
-    "homework": [r"load test perf: \d+ records/s", r"events acks=all █"],
+    "homework": [r"load test perf: \d+ records/s", r"events writes +█"],
     "held-back-replica": [r"the loss of 2090 records of checkout is what this scenario is meant to show"],
     "unclean-election": [r"the loss of 1799 records of checkout is what this scenario is meant to show"],
-    "controller-outage": [r"predicted longest outage: checkout 12-16 s"],
+    "controller-outage": [r"checkout writes +█"],
 }
 
 
@@ -128,6 +129,15 @@ def check_words(name: str, lines: list[str]) -> Iterator[str]:
                 if not re.search(x, joined(lines[-VISIBLE:])))
 
 
+def check_pass(name: str) -> Iterator[str]:
+    """Outages and the rows of the cluster give way. The line of the report comes on top."""
+    screen = kept.report(name, "en.short")
+    if len(screen.splitlines()) >= PASS_LINES and re.search(r"^ +\+[\d.]+ s .* unavailable for |^controller +\|", screen, re.MULTILINE):
+        yield f"a pass has {len(screen.splitlines())} lines"
+    if re.search(r"unavailable for \d+ ms|█ +~?\d+ ms$|^predicted ", screen, re.MULTILINE):
+        yield "a pass has a pause to the millisecond, or a prediction"
+
+
 def with_limits_of_0(name: str) -> tuple[dict, list[str]]:
     """Results and screen."""
     with tempfile.TemporaryDirectory() as scratch:
@@ -145,6 +155,8 @@ def main(runs: list[Path]) -> int:
         problems = [*check_end(kept.results(run.name), lines), *check_words(run.name, lines)]
         if is_check(kept.results(run.name)):
             problems += check_application(kept.results(run.name), lines)
+        elif kept.results(run.name)["verdict"] == "pass":
+            problems += check_pass(run.name)
         results, lines = with_limits_of_0(run.name)
         problems += [f"with limits of 0: {x}" for x in check_end(results, lines)]
         n_steps += any(line.startswith(FIX) for line in lines)

@@ -25,5 +25,5 @@ for name in acks-compare split-brain; do
 	check "$name: the Compose file has the value" [ "$(outages "$name")" = "$before" ]
 done
 check "acks-compare is below min ISR" \
-	grep -q 'below min ISR' <<<"$("$KCHAOS" report --format short "$work/acks-compare")"
+	grep -q 'below min ISR' <<<"$("$KCHAOS" report "$work/acks-compare")"
 exit $bad

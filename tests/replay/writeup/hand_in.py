@@ -150,7 +150,8 @@ def lengths(md: str, screen: str) -> Iterator[str]:
     if not n_told:
         yield "no outage is described"
     for name, length in longest.items():
-        if not re.search(rf"^{name} .*[ ~]{length}", read(screen), re.MULTILINE):
+        shown = length if seconds(length) >= 1 else "under 1 s"
+        if not re.search(rf"^{name} .*[ ~]{shown}", read(screen), re.MULTILINE):
             yield f"the screen lacks {length} for {name}"
 
 

@@ -39,8 +39,6 @@ unpack homework-scripts
 "$KCHAOS" report homework-scripts --format short >screen
 check "a script is running or prints errors, and is never available" grep -qE '^program producer.py +(─)+!+(─)+$' screen
 check "the screen shows the nodes that were down" grep -qE '^nodes down .*\|k1,k2' screen
-check "and the time without a controller" grep -qE '^controller .*\|none' screen
-check "and the ISR" grep -qE '^smallest ISR +\|3-+\|2-+1\|1\?-+1\|2-+\|3' screen
 
 # This script sent 346 messages, and again after each of 23 timeouts. It resumed in the last second of step 5c.
 kept_runs --also=course-late-script en.json en.md ru.md en.details en.text en.html

@@ -19,12 +19,12 @@ check "without a majority it is no at once" has 5b.1 '^\*\*No\.'
 write_up live-course-no-exec-homework
 check "a step that has settled gives the lesson" has 5a.1 '^\*\*Yes, after a pause\.'
 check "an ISR that grew and shrank was not the same throughout" has 5c.2 'had 2 replicas at the start and in the end'
-check "the screen has both outages of the writer" \
-	test "$("$KCHAOS" report "$work/live-course-no-exec-homework" --format short | grep -c 's  event-writer unavailable')" = 2
+check "the page has both outages of the writer" \
+	test "$("$KCHAOS" report "$work/live-course-no-exec-homework" --format html | grep -o '<span>event-writer unavailable' | wc -l)" = 2
 
 write_up live-course-no-exec-minority
 check "the prediction knows that a stop is a crash" \
-	grep -qE '^predicted .* checkout [5-9]-1[0-9] s,' <("$KCHAOS" report "$work/live-course-no-exec-minority" --format short)
+	grep -qE ' [5-9]-1[0-9] s' <("$KCHAOS" report "$work/live-course-no-exec-minority" | sed -n '/^  produce checkout /,/whole run/p')
 check "a pause has one length" test "$(part Conclusions | grep -c '10\.91 s')" = 2
 
 write_up homework-scripts

@@ -168,10 +168,7 @@ static void section_whole_cluster(const struct report *r)
 	if (r->detail == DETAIL_SCREEN)
 		report_add(
 			r,
-			story_whole_cluster_short(
-				r->f, r->v,
-				!report_is_check_screen(r) &&
-					(r->v->overall != VERDICT_PASS || r->f->health)),
+			story_whole_cluster_short(r->f, r->v, !report_is_check_screen(r)),
 			STYLE_WARNING);
 	else
 		report_add(r, story_whole_cluster(r->f), STYLE_BAD);

@@ -184,6 +184,12 @@ struct sentences story_whole_cluster(const struct findings *f)
 	return all;
 }
 
+static bool story_repeats_client(const struct findings *f)
+{
+	return partitions_that_stayed(f, PARTITION_OFFLINE, PARTITION_STATES, true).id ==
+	       MSG_PARTITIONS_OUT_DURING;
+}
+
 struct sentences story_whole_cluster_short(const struct findings *f,
 					   const struct verdicts *v, bool has_partitions)
 {
@@ -194,7 +200,9 @@ struct sentences story_whole_cluster_short(const struct findings *f,
 
 	if (f->health)
 		return all;
-	if (all.len == 1 && all.at->text.id == MSG_NONE_STAYED_OUT)
+	/* The timeline of a pass has the outage of that client. */
+	if (all.len == 1 && (all.at->text.id == MSG_NONE_STAYED_OUT ||
+			     (v->overall == VERDICT_PASS && story_repeats_client(f))))
 		sentences_release(&all);
 	if (f->cluster_too_small)
 		sentences_add(&all, 0, MESSAGE_PLAIN(CLUSTER_TOO_SMALL));

@@ -21,7 +21,7 @@ struct screen {
 	unsigned with;
 	struct sentences findings;
 	size_t n_shown, n_outages, cluster_rows;
-	/* without the values of expectations, and events that the timeline shows */
+	/* without the events that the timeline shows */
 	bool is_terse;
 };
 
@@ -38,11 +38,11 @@ static void short_add_section(const struct text *t, enum section_id id, struct t
 }
 
 /* "records    2122 acknowledged" */
-static void short_print_sections(const struct text *t, bool is_terse)
+static void short_print_sections(const struct text *t)
 {
 	for (enum section_id id = 0; id < SECTION_COUNT; id++) {
 		if (id == SECTION_APPLICATION || id == SECTION_EXPECTATIONS ||
-		    id == SECTION_NEXT_STEPS || (is_terse && id == SECTION_ASKED))
+		    id == SECTION_NEXT_STEPS)
 			continue;
 		(void)tree_add_entry(t->tree, section_label(id), ENTRY_COLUMN, "");
 		tree_open(t->tree);
@@ -127,7 +127,7 @@ static void short_print_body(const struct text *t, const struct screen *s)
 		short_print_entries(&r, SECTION_APPLICATION);
 	if (s->is_check && s->with & WITH_PATH)
 		short_print_entries(&r, SECTION_IDS);
-	short_print_sections(t, s->is_terse);
+	short_print_sections(t);
 	short_print_coverage(&r);
 	short_print_notes(t);
 	short_print_files(t, s);

@@ -33,8 +33,9 @@ TEST(every_action_is_tortured)
 {
 	for (size_t a = 0; a < action_count(); a++) {
 		const struct action_row *row = action_row_at(a);
-		/* A poison record and a replay need real brokers, and have nothing to revert. */
-		bool is_there = row->type.traits & (ACTION_POISONS | ACTION_REPLAYS);
+		/* These need real brokers, and leave nothing to revert but their inner actions. */
+		bool is_there = row->type.traits & (ACTION_POISONS | ACTION_REPLAYS |
+						    ACTION_PAUSES_APPLICATION);
 
 		for (size_t i = 0; i < t.plan.n_phases; i++)
 			for (size_t k = 0; k < t.plan.phases[i].n_actions; k++)

@@ -100,7 +100,9 @@ LOOP_TEST(no_action_leaves_a_fault_in_the_users_data, action_count())
 		ck_assert_msg(before_removal(false) == 0, "%s", e.msg);
 	} else if (word_list_has(not_stored, name)) {
 		(void)torture_run_one(&t, first_of(name)); /* `start` has nothing to do */
-	} else {
+	} else if (
+		!(action_traits(name) &
+		  ACTION_PAUSES_APPLICATION)) { /* its steps are `pause` and `unpause` */
 		ck_assert_msg(word_list_has(by_the_users_word, name),
 			      "what does '%s' do to the user's data?", name);
 	}

@@ -692,7 +692,8 @@ LOOP_TEST(missing_ids_are_named_by_their_stage, ARRAY_LEN(id_cases))
 		{.lost = id_cases[_i].missing_in_topic},
 		{.lost = id_cases[_i].missing_in_database}};
 	struct arrival_group missing = {{DAMAGE_LOST, found[1].lost, AT(58), AT(59), 0},
-					.stage = 1};
+					.stage = 1,
+					.in_hand = {AT(58), AT(59)}};
 	struct arrival_finding ids = {.stages = found, .groups = &missing, .n_groups = 1};
 	int32_t worker_id = topology_any_by_name(&run.header.topology, worker)->id;
 	struct client_damage lost = {
@@ -884,7 +885,7 @@ TEST(a_client_that_stopped_at_a_fatal_error_must_be_replaced)
 					 .has_fatal_error = true});
 
 	ck_assert_ptr_nonnull(m.en);
-	ck_assert_msg(strstr(m.en, "create a new client after a fatal error"), "%s",
+	ck_assert_msg(strstr(m.en, "restart the process or create a new client"), "%s",
 		      m.en);
 }
 
@@ -991,8 +992,12 @@ TEST(a_reader_that_ignores_failed_sends_is_not_blamed_for_its_commits)
 	struct workload_plan requests = {.name = api, .arrives = stages, .n_arrives = 2};
 	struct arrival_stage_finding found[] = {{0}, {.lost = 206}};
 	struct arrival_group missing[] = {
-		{{DAMAGE_LOST, 173, AT(30), AT(59), 0}, .stage = 1},
-		{{DAMAGE_LOST, 33, AT(55), AT(57), (int)f.n_actions}, .stage = 1}};
+		{{DAMAGE_LOST, 173, AT(30), AT(59), 0},
+		 .stage = 1,
+		 .in_hand = {AT(30), AT(59)}},
+		{{DAMAGE_LOST, 33, AT(55), AT(57), (int)f.n_actions},
+		 .stage = 1,
+		 .in_hand = {AT(55), AT(57)}}};
 	struct arrival_finding ids = {.stages = found, .groups = missing, .n_groups = 2};
 	int32_t worker_id = topology_any_by_name(&run.header.topology, worker)->id;
 	struct watch_finding group = {.name = worker,

@@ -226,8 +226,8 @@ TEST(an_open_window_is_not_over_in_the_chronology)
 TEST(its_reason_and_its_evidence_are_told)
 {
 	check_says(LANG_EN, "no leader. Meaning: the partition had no running leader");
-	check_says(LANG_EN, "Cause: kill kafka1, effective at +20.25 s: cluster 2.70 s");
-	check_says(LANG_RU, "Причина: kill kafka1, подействовало на отметке +20,25 с: ");
+	check_says(LANG_EN, "Cause: kill kafka1, effective at +20.25 s");
+	check_says(LANG_RU, "Причина: kill kafka1, подействовало на отметке +20,25 с");
 	check_says(LANG_RU,
 		   "kafka1 (kill в +20,00 с) числился лидером payments/0 до +23,00 с");
 }

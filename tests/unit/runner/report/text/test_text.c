@@ -84,7 +84,7 @@ static const char *const golden[] = {
 	"  checkout (produce)\n"
 	"    part            from        to           length  scheduled  never succeeded  reason\n"
 	"    payments/0  +20.30 s  +24.10 s  3.80 s ± 200 ms        380               12  no leader\n"
-	"        kill kafka1, effective at +20.25 s: cluster 2.70 s, client 1.10 s; _MSG_TIMED_OUT x12\n"
+	"        kill kafka1, effective at +20.25 s; _MSG_TIMED_OUT x12\n"
 	"        kafka1 (kill at +20.00 s) was the leader of payments/0 until +23.00 s\n"
 	"  billing (consume): none\n"
 	"  metrics (produce): not measured, because acks=0 has no acknowledgements\n"
