@@ -22,9 +22,7 @@ default-jdk-headless  java-devel              openjdk
 docker-cli            docker-cli              docker
 docker.io             moby-engine             -
 dpkg-dev              dpkg-dev                dpkg
-fonts-dejavu-core     dejavu-sans-fonts       font-dejavu
 fonts-liberation      liberation-sans-fonts   font-liberation
-gnuplot-nox           gnuplot                 gnuplot
 iproute2              iproute                 -
 iptables              iptables-nft            -
 iputils-ping          iputils                 -
@@ -284,12 +282,8 @@ group_browser() {
 	has chromium-browser || has google-chrome || need chromium has chromium
 }
 
-font() { fc-list 2>/dev/null | grep -q DejaVuSans.ttf || compgen -G "/usr/share/fonts/*/dejavu/DejaVuSans.ttf"; }
-
-# What draws the write-up's charts, and what its tests look at it with.
+# What the tests of the write-up look at it with.
 group_writeup() {
-	need gnuplot-nox has gnuplot
-	need fonts-dejavu-core font
 	need libxml2-utils has xmllint
 	# Fedora has none; its checks are then skipped.
 	if has apt-get; then need cmark-gfm has cmark-gfm; fi

@@ -32,7 +32,7 @@ control() {
 		Installed-Size: $(du -sk --apparent-size "$1/usr" | cut -f1)
 		Depends: $libraries
 		Recommends: docker.io | docker-ce | podman-docker, ca-certificates
-		Suggests: gnuplot-nox, mmdebstrap, maven
+		Suggests: mmdebstrap, maven
 		Section: net
 		Priority: optional
 		Description: chaos tests of Apache Kafka clusters in containers

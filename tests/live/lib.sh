@@ -100,12 +100,11 @@ record() {
 	rc=$?
 }
 
-# Without gnuplot, whose picture no script looks at.
 replay() {
 	mkdir "$work/$1"
 	tar -C "$work/$1" --strip-components=1 -xJf "$top/tests/data/runs/$(kept_name "$1").tar.xz" || exit 3
 	"$KCHAOS" report "$work/$1" --format short >"$work/$1.out" 2>"$work/$1.err"
-	PATH=$work/nothing "$KCHAOS" analyse -q "$work/$1" >/dev/null 2>>"$work/$1.err"
+	"$KCHAOS" analyse -q "$work/$1" >/dev/null 2>>"$work/$1.err"
 }
 
 # run_live NAME ARGS... : kchaos run into $work/NAME, its output kept

@@ -108,38 +108,6 @@ static void cmd_doctor_check_librdkafka(struct checkup *c)
 	params_release(&defaults);
 }
 
-static bool in_path(const char *program)
-{
-	const char *path = environment_get("PATH");
-
-	while (path && *path) {
-		char *dir = xstrndup(path, strcspn(path, ":"));
-		char *file = path_join(dir, program);
-		bool here = access(file, X_OK) == 0;
-
-		free(dir);
-		free(file);
-		if (here)
-			return true;
-		path += strcspn(path, ":");
-		path += *path == ':';
-	}
-	return false;
-}
-
-static void cmd_doctor_check_gnuplot(struct checkup *c)
-{
-	bool here = in_path("gnuplot");
-
-	checkup_add(
-		c, here ? CHECK_OK : CHECK_WARNING, "gnuplot",
-		xstrdup(here ? "draws the charts of the written report"
-			     : "not installed: the written report has text instead of charts"),
-		here                  ? NULL
-		: os_has_containers() ? xstrdup("sudo apt-get install gnuplot-nox")
-				      : xstrdup("install gnuplot"));
-}
-
 /* ---- the whole ---- */
 
 /* The image that the shipped Compose files name. */
@@ -181,7 +149,6 @@ static void cmd_doctor_run_checks(struct checkup *c, const struct hosts *hosts)
 	if (os_has_containers())
 		cmd_doctor_check_cpu_pressure(c);
 	cmd_doctor_check_librdkafka(c);
-	cmd_doctor_check_gnuplot(c);
 	free(image);
 }
 

@@ -86,8 +86,9 @@ const struct format formats[] = {
 	{"pdf", writeup_pdf, NULL,
 	 "the same document as a PDF (requires Chromium or Chrome)"},
 	{"docx", writeup_docx, NULL, "the same document for Word (requires pandoc)"},
-	{"svg", writeup_svg, NULL, "timeline as an SVG image (requires gnuplot)"},
-	{"png", writeup_png, NULL, "timeline as a PNG image (requires gnuplot)"},
+	{"svg", writeup_svg, NULL, "timeline as an SVG image"},
+	{"png", writeup_png, NULL,
+	 "timeline as a PNG image (requires rsvg-convert or Chromium)"},
 	{0},
 };
 
@@ -147,15 +148,6 @@ static int format_save(const struct output_file *text, const struct report_extra
 	return rc;
 }
 
-static void format_release_extras(struct report_extras *x)
-{
-	for (size_t i = 0; i < x->n_pictures; i++) {
-		free(x->pictures[i].path);
-		strbuf_release(&x->pictures[i].bytes);
-	}
-	free(x->pictures);
-}
-
 /* Markdown may have the user's own words. So it is inert only within its blocks, and is not replaced even in a run directory. */
 int format_write_report(const struct format *format, const struct report_request *t,
 			struct err *e)
@@ -180,7 +172,7 @@ int format_write_report(const struct format *format, const struct report_request
 		rc = format_save(&text, &extras, t->is_of_run, e);
 	else if (rc == 0)
 		console_write_raw(stdout, strbuf_text(&out), out.len);
-	format_release_extras(&extras);
+	report_extras_release(&extras);
 	return rc;
 }
 

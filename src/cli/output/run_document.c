@@ -22,19 +22,21 @@ bool run_document_is_wanted(const struct cli *cli)
 /* Its steps are not known yet, so each picture that it may have counts. */
 static int run_document_check_pictures(const char *file, struct err *e)
 {
-	char *dir = path_dir(file);
-	int rc = 0;
+	SCOPED(text_free) char *dir = path_dir(file);
 
-	for (size_t step = 0; rc == 0 && step <= DOCUMENT_STEPS_CHECKED; step++) {
-		char *name = writeup_picture_name(file, 0, step),
-		     *path = path_join(dir, name);
+	for (enum writeup_picture kind = 0; kind < WRITEUP_PICTURES; kind++) {
+		size_t steps = kind == PICTURE_OF_TIMELINE ? 1 : DOCUMENT_STEPS_CHECKED;
 
-		rc = output_file_check(&(struct output_file){.path = path}, e);
-		free(path);
-		free(name);
+		for (size_t step = 1; step <= steps; step++) {
+			SCOPED(text_free)
+			char *name = writeup_picture_name(file, 0, kind, step);
+			SCOPED(text_free) char *path = path_join(dir, name);
+
+			if (output_file_check(&(struct output_file){.path = path}, e) < 0)
+				return -1;
+		}
 	}
-	free(dir);
-	return rc;
+	return 0;
 }
 
 static int run_document_check_markdown(const char *file, struct err *e)

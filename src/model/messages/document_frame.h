@@ -103,10 +103,9 @@
 	X(DEFINITIONS, "Definitions of all values: `docs/explanation/measuring.md` of kchaos.", "Точные определения чисел: `docs/explanation/measuring.md` в kchaos.") \
 	/* charts */ \
 	X(CHART_ALT, "Timeline of the run", "Ход прогона на шкале времени") \
-	X(CHART_STRIP, "There is no chart here, because {0}. A column is {1}; digits are phases, nodes and replicas; {2}:", \
-	  "Графика здесь нет: {0}. Один столбец — {1}; цифры — фазы, узлы и реплики; {2}:") \
-	X(NO_FILE, "a document without a file has nothing beside it (name one with -o)", \
-	  "отчёт выводится не в файл, и положить график рядом некуда (задайте файл через -o)") \
+	X(LOAD_CHART_ALT, "Records a second and latency during the load test", "Записи в секунду и задержка во время нагрузочного теста") \
+	X(NO_FILE, "The timeline is a picture. To get it, write this document to a file with `-o`.", \
+	  "Шкала времени — это рисунок. Чтобы получить его, запишите отчёт в файл через `-o`.") \
 	X(G_PRODUCER, "producer {0}", "продюсер {0}") \
 	X(G_CONSUMER, "consumer {0}", "консьюмер {0}") \
 	X(G_CLIENT, "client {0}", "клиент {0}") \
@@ -117,10 +116,11 @@
 	X(G_ISR_SHORT, "fewer", "не все") \
 	X(G_ISR_TOO_SMALL, "below the minimum, or no leader", "меньше минимума или нет лидера") \
 	X(G_ISR_FROZEN, "frozen: no controller", "заморожен: нет контроллера") \
-	X(G_RATE, "in time, per second", "вовремя, в сек.") \
-	X(G_LATENCY, "latency, ms", "задержка, мс") \
+	X(G_RATE, "records in time, per second (dotted: scheduled)", "записей вовремя, в секунду (пунктир: по плану)") \
+	X(G_LOAD_RATE, "acknowledged records per second (dotted: average)", "подтверждённых записей в секунду (пунктир: среднее)") \
+	X(G_LATENCY, "latency, ms (line: p50; band: up to p99)", "задержка, мс (линия: p50; полоса: до p99)") \
 	X(G_SECONDS, "seconds since the first phase began", "секунды от начала первой фазы") \
-	X(G_BAND, "{0}: p50 to p99", "{0}: p50–p99")
+	X(G_LOAD_SECONDS, "seconds since the load test began", "секунды от начала нагрузочного теста")
 /* clang-format on */
 
 #endif

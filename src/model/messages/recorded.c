@@ -86,9 +86,6 @@ static const struct recorded_row {
 	{"no effect: node * (*) would be cut off from *, but none of these has an address and such a port now*",
 	 "узел {0} ({1}) не отрезан, потому что у другой стороны сейчас нет адреса с таким портом{3}"},
 	{"no effect: * is so already*", "не действует: узлы уже в таком состоянии"},
-	/* Why there is no chart. */
-	{"there is no gnuplot to draw with: install gnuplot-nox and fonts-dejavu-core",
-	 "нет программы gnuplot, которая его рисует (установите gnuplot-nox и fonts-dejavu-core)"},
 	/* As earlier versions recorded it. */
 	{"an idempotent producer can become fatal after a disconnect or time-out; it is made anew and its records in flight are of unknown outcome (*; fixed in *)",
 	 "после разрыва соединения или тайм-аута идемпотентный продюсер может отказать окончательно; он заменяется новым, и результат уже отправленных записей неизвестен ({0}; исправлено в {1})"},

@@ -13,11 +13,9 @@ ACCEPTED = kept.TOP / "tests/replay/reports/accepted"
 
 
 def complaint(name):
-    """gnuplot is not on the PATH: its script is written, but not drawn."""
     with tempfile.TemporaryDirectory() as scratch:
         kept.unpack(name, Path(scratch, name))
-        done = subprocess.run([kept.MANY_REPORTS, name, scratch, *SHAPES], cwd=scratch, env={**os.environ, "PATH": scratch},
-                              check=False, capture_output=True, text=True)
+        done = subprocess.run([kept.MANY_REPORTS, name, scratch, *SHAPES], cwd=scratch, check=False, capture_output=True, text=True)
         if done.returncode:
             return f"not ok - {name} ends with {done.returncode}\n{done.stderr}"
         if Path(scratch, "en.short").read_bytes() != (ACCEPTED / f"{name}.en.short").read_bytes():

@@ -92,7 +92,6 @@ def tell_many(run, shapes, folder):
 
 
 def analyse(name, scratch):
-    """Without gnuplot, whose picture none of these files has."""
     run = shutil.copytree(cache() / "runs" / name, scratch / name, copy_function=os.link)
     done = subprocess.run([PROGRAM, "analyse", "-q", name], cwd=scratch, env={"PATH": str(scratch)}, check=False,
                           capture_output=True, text=True)
@@ -115,7 +114,7 @@ def make(name, shapes, scratch):
             made = analyse(name, scratch)
         elif shape in USUAL and name in names():
             made = tell_many(run, USUAL, scratch)
-        elif shape in USUAL:  # few tests read the page for paper, whose chart costs as much as all the rest
+        elif shape in USUAL:  # few tests read the page for paper
             made = tell_many(run, [x for x in USUAL if x != "en.print" or x in shapes], scratch)
         else:
             made = {shape: scratch / shape}

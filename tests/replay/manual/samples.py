@@ -141,11 +141,6 @@ def unlike(block, text, got):
     return f"line {at + 1} is '{(told + ['(nothing)'])[at]}' instead of '{(wanted + ['(nothing)'])[at]}'"
 
 
-def drawing(svg):
-    """What a picture shows, whatever gnuplot drew it: its texts and colours."""
-    return re.findall(r"<(?:text|title)[^>]*>(.*?)</(?:text|title)>", svg, re.S), set(re.findall(r"#[0-9a-f]{6}", svg))
-
-
 class Bench:
     """The folder in which samples run."""
 
@@ -198,7 +193,6 @@ class Bench:
         return differs and f"`{block.what}` prints something else: {differs}", head + got
 
     def picture(self, block, text, page):
-        """The same bytes by the gnuplot of Debian 12, what it shows by others."""
         shown = text and SHOWN.match(text[0])
         if not shown:
             return "no line ![...](FILE.svg) behind it"
@@ -211,9 +205,7 @@ class Bench:
                 f.write(made)
         with open(path, encoding="utf-8") as f:
             before = f.read()
-        version = subprocess.run(["gnuplot", "--version"], capture_output=True, text=True, check=True).stdout
-        same = made == before if version.startswith("gnuplot 5.4 ") else drawing(made) == drawing(before)
-        return None if same and "</svg>" in before else f"{path} is not what `{block.what}` draws: look, then KCHAOS_ACCEPT=1 tests/replay/manual/samples.sh"
+        return None if made == before and "</svg>" in before else f"{path} is not what `{block.what}` draws: look, then KCHAOS_ACCEPT=1 tests/replay/manual/samples.sh"
 
     def block(self, block, text, page):
         """-> what is wrong with it or None, and what a sample printed."""

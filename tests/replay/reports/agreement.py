@@ -102,8 +102,7 @@ def compare_rows(r: Reports, name: str, kind: str, bars: list[Bar], is_watched: 
     named = whole_or_cut(f"{kind} {name}") if is_watched else rf"(?!topic )\S+ {re.escape(name)}"
     for where, report, label, scale in (
             ("the screen", r.short, named if is_watched else rf"{name} \S*", r"([\d.]+) (s) a column"),
-            ("the text", r.text, f"  {named}", r"one column is ([\d.]+) (s)"),
-            ("the write-up", r.writeup, named, r"A column is ([\d.]+) (m?s)")):
+            ("the text", r.text, f"  {named}", r"one column is ([\d.]+) (s)")):
         row, column = re.search(rf"^{label} +({ROW})", report, re.MULTILINE), re.search(scale, report)
         if where == "the screen" and not column and is_about_application(json.loads(r.results)):
             continue  # the findings took its room
@@ -112,8 +111,7 @@ def compare_rows(r: Reports, name: str, kind: str, bars: list[Bar], is_watched: 
         if not row or not column:
             yield f"{where} has no row of {name}"
             continue
-        seconds = float(column[1]) / (1000 if column[2] == "ms" else 1)
-        yield from (f"{name} in {where}: {text}" for text in compare_row(bars, row[1], seconds))
+        yield from (f"{name} in {where}: {text}" for text in compare_row(bars, row[1], float(column[1])))
 
 
 def compare_chronology(r: Reports, name: str, bars: list[Bar]) -> Iterator[str]:

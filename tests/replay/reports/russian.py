@@ -23,7 +23,7 @@ from report_text import (
     without,
 )
 
-NAMES = {"Kafka", "KRaft", "kchaos", "Docker", "Compose", "Java", "java", "Spring", "Streams", "Connect", "localhost", "librdkafka", "kafka-python", "Linux", "uPlot", "gnuplot", "Shift", "Escape", "bootstrap", "acks", "all", "replication"}
+NAMES = {"Kafka", "KRaft", "kchaos", "Docker", "Compose", "Java", "java", "Spring", "Streams", "Connect", "localhost", "librdkafka", "kafka-python", "Linux", "uPlot", "Shift", "Escape", "bootstrap", "acks", "all", "replication"}
 # min.insync.replicas, late_after, --seed, logs/, ISR, NotEnoughReplicasException, p99
 IDENTIFIER = re.compile(r"capture:r\d+|(?<!\w)--?[a-z][a-z-]*|\d+\.log\b|[\w-]*[A-Za-z][\w-]*([._/=][\w-]+)+|\w*_\w+|[a-z]+/|[A-Z]{2,}\w*|[A-Z][a-z]+[A-Z]\w*|[A-Za-z]+\d\w*")
 SHAPES = ("ru.html", "ru.md", "ru.details", "ru.print")

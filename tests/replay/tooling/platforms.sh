@@ -177,8 +177,7 @@ machine Linux dnf make curl pkg-config
 fake cc "$old"
 there compose/host/packages.sh build
 check "dnf is asked for clang if cc is too old" said 3 '*sudo dnf install -y clang'
-machine Linux dnf gnuplot xmllint python3
-fake fc-list 'echo DejaVuSans.ttf'
+machine Linux dnf xmllint python3
 there compose/host/packages.sh writeup
 check "no package is asked for that Fedora lacks" said 0 ''
 check "the shop's file gets a label for SELinux" grep -q 'Shop.base64:ro,z' "$top/compose/shop/compose.yaml"

@@ -82,8 +82,6 @@ def size(svg):
         fail("%s has more than 400 KiB" % svg)
     if "<script" in text or re.search(r"http://(?!www\.w3\.org/)", text.replace("&lt;", "<").split("<title>")[0]):
         fail("%s has more than a picture" % svg)
-    if "GNUPLOT" in text or "gnuplot 5" in text:
-        fail("%s names the version that drew it" % svg)
 
 
 def png(path):

@@ -15,11 +15,12 @@ for lang in en ru; do
 	check "each step has its command and its picture" hand_in steps "homework.$lang.md"
 	if [ "${KCHAOS_ACCEPT:-}" ]; then
 		cp "homework.$lang.md" "$top/docs/examples/"
+		rm -f "$top/docs/examples/charts/homework.$lang"*.svg
 		cp "charts/homework.$lang"*.svg "$top/docs/examples/charts/"
 	fi
 	check "docs/examples has homework.$lang; else look, then KCHAOS_ACCEPT=1 tests/replay/writeup/scripts.sh" \
 		diff "$top/docs/examples/homework.$lang.md" "homework.$lang.md"
-	for picture in "charts/homework.$lang"-step-*.svg; do
+	for picture in "charts/homework.$lang"*.svg; do
 		check "and $picture" cmp "$top/docs/examples/$picture" "$picture"
 	done
 	check "its verdict is a pass" grep -qE '^\*\*(Verdict: pass|Итог: пройдено)\*\*' "$top/docs/examples/homework.$lang.md"

@@ -1,11 +1,11 @@
 #!/bin/bash
 # The write-up and its pictures of kept runs (the sample, and those in RUNS), one of them with
-# hostile names: rendered as GitHub does, nothing broken, nothing let through, the same bytes twice, with and without gnuplot.
+# hostile names: rendered as GitHub does, nothing broken, nothing let through, the same bytes twice.
 # Of every kept run, the write-up with all details is rendered, and one picture is read.
 # First: it reads reports of each kept run.
 # shellcheck source=tests/replay/lib/kept_lib.sh
 . "$(dirname "$0")/../lib/kept_lib.sh"
-"$top/compose/host/packages.sh" writeup || exit 3
+"$top/compose/host/packages.sh" writeup paper || exit 3
 documents() { python3 "$top/tests/replay/writeup/documents.py" "$@" || bad=1; }
 looks() { python3 "$top/tests/replay/writeup/looks.py" "$@"; }
 
@@ -39,15 +39,6 @@ refuses_others() {
 	[ $? = 2 ] && grep -q "not written by kchaos.*K107" "$work/said" && [ "$(cat "$work/notes.md")" = "# My notes" ]
 }
 
-without_gnuplot() {
-	local rc
-	PATH=$work/empty "$KCHAOS" report "$1" --format svg >"$work/none.svg" 2>"$work/said"
-	rc=$?
-	[ "$rc" = 3 ] && [ ! -s "$work/none.svg" ] && grep -q "install gnuplot-nox" "$work/said" || return
-	PATH=$work/empty "$KCHAOS" report "$1" --format md -o "$work/plain.md" &&
-		grep -q "There is no chart here, because there is no gnuplot" "$work/plain.md" && grep -q "█" "$work/plain.md"
-}
-
 kept_runs --also=acks1-loss en.details en.print
 drawn_runs
 plain=$kept/runs/acks1-loss
@@ -72,4 +63,3 @@ check "a picture in pixels" picture "$plain"
 check "a picture of hostile names" picture "$work/hostile"
 check "what its reader wrote is kept, what is generated is not" keeps_own_words "$plain"
 check "a file of somebody else is left alone" refuses_others "$plain"
-check "without gnuplot pictures fail with the package's name, and a document has its timeline in characters" without_gnuplot "$plain"

@@ -1,50 +1,71 @@
 #include "runner/report/document/canvas.h"
 
-#include "base/layout.h"
-#include "base/utf8.h"
-#include "runner/report/render/escape.h"
+#include <math.h>
 
-double canvas_seconds(const struct canvas *c, int64_t at_ns)
+int canvas_x(const struct canvas *c, int64_t at_ns)
 {
-	return ns_to_s(at_ns - c->w->f->begin_ns);
+	int64_t whole_ns = ns_max(span_ns(c->time), 1);
+	int64_t part_ns = ns_min(ns_max(at_ns, c->time.from_ns) - c->time.from_ns,
+				 whole_ns);
+
+	return c->left +
+	       (int)lround((double)part_ns / (double)whole_ns * (CANVAS_RIGHT - c->left));
 }
 
-double canvas_span(const struct canvas *c)
+const char *canvas_words(const struct canvas *c, enum msg_id id)
 {
-	double s = canvas_seconds(c, c->w->f->end_ns);
-
-	return s > 0 ? s : 1;
+	return phrase_template(id, c->w->lang);
 }
 
-size_t canvas_text_width(const char *text)
+double canvas_round_step(double least)
 {
-	size_t wide = 0;
+	double step = pow(10, floor(log10(least)));
 
-	for (const char *p = text; *p; p++)
-		wide += (unsigned char)*p >= 0xD0 && (unsigned char)*p <= 0xD3;
-	return layout_width(text) + (wide + 5) / 6;
+	if (least <= step)
+		return step;
+	if (least <= 2 * step)
+		return 2 * step;
+	return step * (least <= 5 * step ? 5 : 10);
 }
 
-const char *canvas_shortened(const char *text, int px)
+const char *canvas_number(const struct canvas *c, double value)
 {
-	const char *shown = text;
+	int digits = 0;
 
-	for (size_t n = (size_t)(px / LETTER);
-	     n && (int)canvas_text_width(shown) * LETTER > px; n--)
-		shown = message_textf("%.*s…", (int)utf8_skip(text, strlen(text), n),
-				      text)
-				.en;
-	return shown;
+	for (double v = value; digits < 3 && fabs(v - round(v)) > 1e-6; v *= 10)
+		digits++;
+	return w_plain(c->w, message_decimal(value, digits));
 }
 
-/* Is there room for a text between two instants? */
-static bool canvas_fits(const struct canvas *c, double from_s, double to_s,
-			const char *text)
+bool canvas_label(const struct canvas *c, struct picture_box in, const char *text,
+		  const char *look)
 {
-	double px = (to_s - from_s) / canvas_span(c) *
-		    (CHART_WIDTH - c->left - CHART_RIGHT);
+	if (!text || !*text || picture_text_width(text, FONT_PLAIN) + 2 > in.width)
+		return false;
+	(void)draw_text(c->out,
+			(struct text_place){in.x + in.width / 2, in.y + in.height / 2 + 4,
+					    in.width, FONT_PLAIN, look ? look : "kp-m"},
+			text);
+	return true;
+}
 
-	return (double)(canvas_text_width(text) * LETTER) <= px;
+int canvas_flow(struct canvas *c, int *x, int lead, const char *text)
+{
+	constexpr int gap = 10;
+	int start = *x;
+
+	if (start > c->left &&
+	    start + lead + picture_text_width(text, FONT_PLAIN) > CANVAS_RIGHT) {
+		start = c->left;
+		c->top += CANVAS_LINE;
+	}
+	*x = start + lead + gap +
+	     draw_text(c->out,
+		       (struct text_place){start + lead, c->top + CANVAS_BASELINE,
+					   CANVAS_RIGHT - start - lead, FONT_PLAIN,
+					   nullptr},
+		       text);
+	return start;
 }
 
 size_t canvas_last_of_number(const struct canvas *c, size_t phase)
@@ -58,124 +79,68 @@ size_t canvas_last_of_number(const struct canvas *c, size_t phase)
 	return phase;
 }
 
-bool canvas_phase_fits(const struct canvas *c, size_t phase)
+void canvas_action_line(const struct canvas *c, int x, int from_y, int to_y)
 {
-	const struct phase_finding *p = &c->w->f->phases[phase];
-
-	return canvas_fits(c, canvas_seconds(c, p->begin_ns),
-			   canvas_seconds(c, p->end_ns), w_phase_title(c->w, phase));
+	strbuf_addf(c->out, "<path class=\"kp-action\" d=\"M%d %dV%d\"/>", x, from_y,
+		    to_y);
 }
 
-static void canvas_add_quoted(struct strbuf *out, const char *text)
+void canvas_backdrop(const struct canvas *c, int height)
 {
-	SCOPED(text_free) char *plain = plain_text(text);
+	const struct phase_finding *p = c->w->f->phases;
 
-	strbuf_addch(out, '\'');
-	for (const char *p = plain; *p; p++) {
-		if (*p == '\'')
-			strbuf_addch(out, '\'');
-		strbuf_addch(out, (char)((unsigned char)*p < ' ' ? ' ' : *p));
-	}
-	strbuf_addch(out, '\'');
-}
-
-void canvas_write(const struct canvas *c, const char *fmt, ...)
-{
-	va_list ap;
-
-	va_start(ap, fmt);
-	escape_vaddf(c->script, canvas_add_quoted, fmt, ap);
-	va_end(ap);
-}
-
-double canvas_screen_y(const struct canvas *c, int px)
-{
-	return (double)(c->height - px) / c->height;
-}
-
-void canvas_panel(struct canvas *c, int height, bool numbered)
-{
-	canvas_write(c,
-		     "set lmargin at screen %.6f\nset rmargin at screen %.6f\n"
-		     "set tmargin at screen %.6f\nset bmargin at screen %.6f\n"
-		     "set xrange [0:%.6f]\nset xtics nomirror out scale 0.5 format %s\n"
-		     "set border 3 lc rgb '#8c959f'\n",
-		     (double)c->left / (double)CHART_WIDTH,
-		     (double)(CHART_WIDTH - CHART_RIGHT) / (double)CHART_WIDTH,
-		     canvas_screen_y(c, c->top), canvas_screen_y(c, c->top + height),
-		     canvas_span(c), numbered ? "%g" : "");
-}
-
-void canvas_end(struct canvas *c, int height)
-{
-	strbuf_addstr(c->script, "unset object\nunset label\nunset arrow\nunset key\n"
-				 "unset logscale y\nunset ylabel\nunset xlabel\n");
-	c->top += height + GAP;
-}
-
-static double canvas_clamp(const struct canvas *c, double s)
-{
-	return s < 0 ? 0 : s > canvas_span(c) ? canvas_span(c) : s;
-}
-
-void canvas_box(const struct canvas *c, double from_s, double to_s, double low,
-		double high, const char *ink)
-{
-	from_s = canvas_clamp(c, from_s);
-	to_s = canvas_clamp(c, to_s);
-	if (to_s > from_s)
-		canvas_write(
-			c,
-			"set object rect from first %.6f, first %.6f to first %.6f, first "
-			"%.6f front fc rgb %s fs solid 1 noborder\n",
-			from_s, low, to_s, high, ink);
-}
-
-bool canvas_label(const struct canvas *c, double from_s, double to_s, double y,
-		  const char *text, const char *ink)
-{
-	from_s = canvas_clamp(c, from_s);
-	to_s = canvas_clamp(c, to_s);
-	if (!text || !canvas_fits(c, from_s, to_s, text))
-		return false;
-
-	canvas_write(
-		c,
-		"set label %s at first %.6f, first %.6f center front noenhanced textcolor rgb "
-		"%s font ',10'\n",
-		text, (from_s + to_s) / 2, y, ink);
-	return true;
-}
-
-bool canvas_shows_action(const struct findings *f, const struct action_finding *a)
-{
-	return !a->failed && timeline_shows_action(f, (size_t)(a - f->actions));
-}
-
-void canvas_backdrop(const struct canvas *c)
-{
-	const struct findings *f = c->w->f;
-
-	for (size_t i = 0, n = 0; i < c->w->plan->n_phases; i++) {
-		double from_s = canvas_seconds(c, f->phases[i].begin_ns);
+	if (!c->has_backdrop)
+		return;
+	for (size_t i = 0, n = 0; i < c->w->plan->n_phases && p[i].begun; i++) {
+		int x = canvas_x(c, p[i].begin_ns);
 
 		i = canvas_last_of_number(c, i);
-		if (f->phases[i].begun && n++ % 2 == 0)
-			canvas_write(
-				c,
-				"set object rect from first %.6f, graph 0 to first %.6f, graph 1 "
-				"behind fc rgb '" INK_PALE "' fs solid 1 noborder\n",
-				canvas_clamp(c, from_s),
-				canvas_clamp(c, canvas_seconds(c, f->phases[i].end_ns)));
+		if (n++ % 2)
+			draw_rect(c->out, "band",
+				  (struct picture_box){x, c->top,
+						       canvas_x(c, p[i].end_ns) - x,
+						       height},
+				  0);
 	}
-	for (size_t i = 0; i < f->n_actions; i++) {
-		double s = canvas_seconds(c, ns_max(f->actions[i].requested_ns, 0));
 
-		if (canvas_shows_action(f, &f->actions[i]))
-			canvas_write(
-				c,
-				"set arrow from first %.6f, graph 0 to first %.6f, graph 1 nohead "
-				"front lc rgb '" INK_TEXT "' lw 1 dt 3\n",
-				s, s);
+	SCOPED(timeline_row_release)
+	struct timeline_row actions = timeline_row_make(c->w->f, ROW_ACTIONS, 0);
+	int last_x = -1;
+
+	for (size_t i = 0; i < actions.len; i++) {
+		int x = canvas_x(c, actions.bars[i].from_ns);
+
+		if (x != last_x)
+			canvas_action_line(c, x, c->top, c->top + height);
+		last_x = x;
 	}
+}
+
+void canvas_axis(struct canvas *c, enum msg_id title)
+{
+	constexpr int ticks_most = 10;
+	constexpr int tick = 3;
+	constexpr int room = 60;
+	double whole = fmax(ns_to_s(span_ns(c->time)), 0.01);
+	double step = canvas_round_step(whole / ticks_most);
+
+	strbuf_addf(c->out, "\n<path class=\"kp-axis\" d=\"M%d %dH%d\"/>", c->left,
+		    c->top, CANVAS_RIGHT);
+	for (int i = 0; i * step <= whole; i++) {
+		int x = canvas_x(c,
+				 c->time.from_ns + llround(i * step * (double)NS_PER_S));
+
+		strbuf_addf(c->out, "<path class=\"kp-axis\" d=\"M%d %dv%d\"/>", x,
+			    c->top, tick);
+		(void)canvas_label(
+			c,
+			(struct picture_box){x - room / 2, c->top + 2, room, CANVAS_LINE},
+			canvas_number(c, i * step), "kp-m kp-dim");
+	}
+	c->top += CANVAS_LINE;
+	(void)canvas_label(c,
+			   (struct picture_box){c->left, c->top, CANVAS_RIGHT - c->left,
+						CANVAS_LINE},
+			   canvas_words(c, title), "kp-m kp-dim");
+	c->top += CANVAS_LINE + CANVAS_MARGIN;
 }

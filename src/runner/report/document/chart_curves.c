@@ -1,241 +1,280 @@
-/* chart_curves.c - the lower panels of the chart: responses per second and latencies of producers and
- * consumers. */
+/* chart_curves.c - two panels of curves: records per second and latencies of producers and consumers. */
+#include "base/mem.h"
 #include "runner/report/document/canvas.h"
 
-static const char *const inks[] = {INK_UP,           INK_DOWN, INK_HIT,
-				   INK_UNRESPONSIVE, INK_SOME, INK_PAUSED};
+#include <math.h>
 
-/* Questions have their lanes: at one or two a second there is no rate to be drawn. */
-static bool has_curve(const struct writer *w, size_t i)
+constexpr int CURVE_PANEL_HEIGHT = 84;
+
+enum curve_value { CURVE_RATE, CURVE_DUE, CURVE_P50, CURVE_P99, CURVE_VALUES };
+
+struct curve_point {
+	struct span time;
+	/* per second, and in ms; negative: there was no response */
+	double value[CURVE_VALUES];
+};
+
+struct curve {
+	const char *name, *ink;
+	/* The first is wider, so that it shows beneath an equal one. */
+	double width;
+	/* records that were due, per second */
+	double average;
+	struct curve_point *points;
+	size_t len;
+};
+
+struct curves {
+	struct curve *at;
+	size_t len;
+};
+
+static void curves_release(struct curves *all)
 {
-	return w->f->workloads[i].measurable && w->f->n_buckets &&
-	       w->plan->workloads[i].kind != WORKLOAD_REQUEST;
+	for (size_t i = 0; i < all->len; i++)
+		free(all->at[i].points);
+	free(all->at);
 }
 
-static size_t n_curves(const struct writer *w)
+/* ---- from buckets to points ---- */
+
+/* Of latencies, a point has the worst of its buckets. */
+static struct curve_point curve_point_of(const struct findings *f,
+					 const struct workload_finding *w, size_t from,
+					 size_t to)
 {
-	size_t n = 0;
+	struct span s = {f->begin_ns + (int64_t)from * f->bucket_ns,
+			 ns_min(f->begin_ns + (int64_t)to * f->bucket_ns, f->end_ns)};
+	struct curve_point p = {s, {[CURVE_P50] = -1, [CURVE_P99] = -1}};
 
-	for (size_t i = 0; i < w->plan->n_workloads; i++)
-		n += has_curve(w, i);
-	return n;
-}
-
-int curves_height(const struct writer *w)
-{
-	return w->is_verbose && n_curves(w) ? 2 * CURVES + GAP : 0;
-}
-
-static double curve_latency_ms(int64_t ns)
-{
-	double v = (double)ns / (double)NS_PER_MS;
-
-	return v < 0.1 ? 0.1 : v; /* the axis is logarithmic */
-}
-
-/* Nothing in time is at the foot of a logarithmic axis. */
-#define LEAST_RATE 0.5
-
-static double per_second(const struct canvas *c, uint32_t n)
-{
-	return (double)n / ns_to_s(c->w->f->bucket_ns);
-}
-
-/* A bulk load beside a trickle, or what was waiting and came all at once: only a logarithm shows both. */
-static bool is_uneven(const struct canvas *c)
-{
-	const struct findings *f = c->w->f;
-	uint64_t most = 0, most_of_all = 0;
-
-	for (size_t i = 0; i < c->w->plan->n_workloads; i++) {
-		uint64_t sum = 0;
-
-		if (!has_curve(c->w, i))
+	if (w->perf &&
+	    span_ns(span_within(s, (struct span){w->perf->from_ns, w->perf->to_ns})))
+		p.time = span_within(s, (struct span){w->perf->from_ns, w->perf->to_ns});
+	for (const struct rate *r = w->rates + from; r < w->rates + to; r++) {
+		p.value[CURVE_RATE] += r->served / ns_to_s(span_ns(p.time));
+		p.value[CURVE_DUE] += r->due / ns_to_s(span_ns(p.time));
+		if (r->p50_ns < 0)
 			continue;
-		if (f->workloads[i].perf)
-			return true;
-		for (size_t k = 0; k < f->n_buckets; k++) {
-			uint64_t due = f->workloads[i].rates[k].due;
-
-			sum += due;
-			most = due > most ? due : most;
-		}
-		most_of_all = sum > most_of_all ? sum : most_of_all;
+		p.value[CURVE_P50] = fmax(p.value[CURVE_P50], 1000 * ns_to_s(r->p50_ns));
+		p.value[CURVE_P99] = fmax(p.value[CURVE_P99], 1000 * ns_to_s(r->p99_ns));
 	}
-	return most * f->n_buckets > 10 * most_of_all;
+	if (w->perf)
+		p.value[CURVE_DUE] = w->perf->per_s;
+	return p;
 }
 
-static double floored(double v, bool is_log)
+/* Whole seconds with some records each, or else a steady rate would be a comb; and no more points than an eye can tell apart. */
+static size_t curve_buckets_per_point(const struct findings *f, size_t buckets,
+				      uint64_t due)
 {
-	return is_log && v < LEAST_RATE ? LEAST_RATE : v;
+	constexpr size_t records_least = 4;
+	constexpr size_t points_least = 6;
+	constexpr size_t points_most = 200;
+	size_t second = (size_t)ns_max(NS_PER_S / f->bucket_ns, 1);
+	size_t unit = buckets >= points_least * second ? second : 1, step = unit;
+
+	while (step * points_most < buckets || step * due < records_least * buckets)
+		step += unit;
+	return step;
 }
 
-/* With fewer scheduled records in a bucket, several buckets are combined. */
-#define ENOUGH 4
-
-/* How many buckets are put together. */
-static size_t curve_buckets_per_point(const struct findings *f, size_t i)
+/* From its first record to its last; the last point takes the buckets that are left over. */
+static void curve_fill(struct curve *curve, const struct findings *f,
+		       const struct workload_finding *w)
 {
-	uint64_t sum = 0;
-	size_t n;
+	size_t first = 0, end = 0;
+	uint64_t due = 0;
 
-	for (size_t k = 0; k < f->n_buckets; k++)
-		sum += f->workloads[i].rates[k].due;
-	n = sum ? (size_t)((ENOUGH * f->n_buckets + sum - 1) / sum) : 1;
-	return n ? n : 1;
-}
-
-/* Columns: begin, in time and due a second. An empty line, where nothing was due, ends a line. */
-static void rate_block(const struct canvas *c, size_t i, bool is_log)
-{
-	const struct findings *f = c->w->f;
-	size_t step = curve_buckets_per_point(f, i);
-
-	strbuf_addf(c->script, "$r%zu << EOD\n", i);
-	for (size_t k = 0; k < f->n_buckets; k += step) {
-		uint32_t served = 0, due = 0;
-
-		for (size_t j = k; j < k + step && j < f->n_buckets; j++) {
-			served += f->workloads[i].rates[j].served;
-			due += f->workloads[i].rates[j].due;
-		}
-		if (due == 0)
-			strbuf_addstr(c->script, "\n");
-		else
-			strbuf_addf(c->script, "%.4f %.3f %.3f\n",
-				    (double)k * ns_to_s(f->bucket_ns),
-				    floored(per_second(c, served) / (double)step, is_log),
-				    floored(per_second(c, due) / (double)step, is_log));
+	for (size_t k = 0; k < f->n_buckets; k++) {
+		first = due ? first : k;
+		end = w->rates[k].due ? k + 1 : end;
+		due += w->rates[k].due;
 	}
-	strbuf_addstr(c->script, "EOD\n");
-}
-
-/* More columns than these are finer than a reader's eye; of buckets put together the worst is drawn. */
-#define COLUMNS_MOST 240
-
-/* The worst of [from, from + n); -1: no response. */
-static struct rate curve_worst_latency(const struct findings *f, size_t i, size_t from,
-				       size_t n)
-{
-	struct rate w = {.p50_ns = -1, .p99_ns = -1};
-
-	for (size_t k = from; k < from + n && k < f->n_buckets; k++) {
-		const struct rate *r = &f->workloads[i].rates[k];
-
-		w.p50_ns = r->p50_ns > w.p50_ns ? r->p50_ns : w.p50_ns;
-		w.p99_ns = r->p99_ns > w.p99_ns ? r->p99_ns : w.p99_ns;
-	}
-	return w;
-}
-
-/* Columns: begin and end of the bucket, p50, p99 in ms. */
-static void latency_block(const struct canvas *c, size_t i)
-{
-	const struct findings *f = c->w->f;
-	size_t step = (f->n_buckets - 1) / COLUMNS_MOST + 1;
-	double bucket = ns_to_s(f->bucket_ns);
-
-	strbuf_addf(c->script, "$l%zu << EOD\n", i);
-	for (size_t k = 0; k < f->n_buckets; k += step) {
-		struct rate r = curve_worst_latency(f, i, k, step);
-
-		if (r.p50_ns < 0)
-			strbuf_addstr(c->script, "\n");
-		else
-			strbuf_addf(c->script, "%.4f %.4f %.3f %.3f\n",
-				    (double)k * bucket, (double)(k + step) * bucket,
-				    curve_latency_ms(r.p50_ns),
-				    curve_latency_ms(r.p99_ns));
-	}
-	strbuf_addstr(c->script, "EOD\n");
-}
-
-/* The panel, what is behind the curves, and its words. */
-static void curve_begin_panel(struct canvas *c, bool numbered, enum msg_id y_label)
-{
-	canvas_panel(c, CURVES, numbered);
-	canvas_backdrop(c);
-	canvas_write(
-		c,
-		"set ylabel %s offset character -1,0 noenhanced\n"
-		"set key at graph 1,1.22 right top horizontal noenhanced samplen 1.5 font "
-		"',10'\n",
-		phrase_template(y_label, c->w->lang));
-}
-
-static void curve_draw_rates(struct canvas *c, bool is_log)
-{
-	const char *comma = "plot ";
-
-	curve_begin_panel(c, false, MSG_G_RATE);
-	strbuf_addstr(c->script, is_log ? "set logscale y\nset yrange [0.5:*]\n"
-					: "set yrange [0:*]\n");
-	strbuf_addstr(c->script, "set ytics autofreq scale 0.5 format '%g'\n");
-	for (size_t i = 0; i < c->w->plan->n_workloads; i++) {
-		const char *ink = inks[i % ARRAY_LEN(inks)];
-
-		if (!has_curve(c->w, i))
-			continue;
-		strbuf_addstr(c->script, comma);
-		canvas_write(c,
-			     "$r%zu using 1:3 with steps lw 1 dt 3 lc rgb %s notitle, "
-			     "'' using 1:2 with steps lw 1.6 lc rgb %s title %s",
-			     i, ink, ink, c->w->plan->workloads[i].name);
-		comma = ", ";
-	}
-	strbuf_addch(c->script, '\n');
-	canvas_end(c, CURVES);
-}
-
-/* A single response in a bucket is a point, not a band. */
-static void latency_curve(const struct canvas *c, size_t i)
-{
-	const char *ink = inks[i % ARRAY_LEN(inks)], *who = c->w->plan->workloads[i].name;
-
-	if (curve_buckets_per_point(c->w->f, i) > 1)
-		canvas_write(c,
-			     "$l%zu using 1:4 with points pt 7 ps 0.5 lc rgb %s title %s",
-			     i, ink, who);
-	else
-		canvas_write(
-			c,
-			"$l%zu using (($1+$2)/2):3:1:2:3:4 with boxxyerror fs transparent "
-			"solid 0.3 noborder fc rgb %s title %s, "
-			"'' using 1:3 with steps lw 1.6 lc rgb %s notitle",
-			i, ink, w_plain(c->w, MESSAGE(G_BAND, who)), ink);
-}
-
-static void curve_draw_latencies(struct canvas *c)
-{
-	const char *comma = "plot ";
-
-	curve_begin_panel(c, true, MSG_G_LATENCY);
-	canvas_write(c,
-		     "set xlabel %s noenhanced\nset logscale y\nset yrange [0.1:*]\n"
-		     "set ytics autofreq scale 0.5 format '%%g'\n",
-		     phrase_template(MSG_G_SECONDS, c->w->lang));
-	for (size_t i = 0; i < c->w->plan->n_workloads; i++) {
-		if (!has_curve(c->w, i))
-			continue;
-		strbuf_addstr(c->script, comma);
-		latency_curve(c, i);
-		comma = ", ";
-	}
-	strbuf_addch(c->script, '\n');
-	canvas_end(c, CURVES);
-}
-
-void draw_curves(struct canvas *c)
-{
-	bool is_log = is_uneven(c);
-
-	if (!curves_height(c->w))
+	if (!due)
 		return;
-	for (size_t i = 0; i < c->w->plan->n_workloads; i++)
-		if (has_curve(c->w, i)) {
-			rate_block(c, i, is_log);
-			latency_block(c, i);
+
+	size_t step = curve_buckets_per_point(f, end - first, due);
+
+	curve->average = (double)due / (double)(end - first) / ns_to_s(f->bucket_ns);
+	for (size_t from = first, to; from < end; from = to) {
+		to = from + 2 * step > end ? end : from + step;
+		*GROW(curve->points, curve->len) = curve_point_of(f, w, from, to);
+	}
+}
+
+/* Requests have their lanes: at one or two a second there is no rate to be drawn. */
+static struct curves curves_make(const struct writer *w, const struct ids *workloads)
+{
+	/* None is the colour of a fault. */
+	static const char *const inks[] = {"#3d9fdb", "#1c2430", "#009e73",
+					   "#5d4a8a", "#8b95a3", "#005a8d"};
+	struct curves all = {};
+
+	for (size_t i = 0; i < workloads->len; i++) {
+		const struct workload_plan *p = &w->plan->workloads[workloads->id[i]];
+		const struct workload_finding *found = &w->f->workloads[workloads->id[i]];
+		struct curve curve = {.name = p->name,
+				      .ink = inks[all.len % ARRAY_LEN(inks)],
+				      .width = all.len ? 1.1 : 2.4};
+
+		if (found->measurable && p->kind != WORKLOAD_REQUEST)
+			curve_fill(&curve, w->f, found);
+		if (curve.len)
+			*GROW(all.at, all.len) = curve;
+	}
+	return all;
+}
+
+/* ---- the vertical axis ---- */
+
+/* Its ticks are `step` apart, from 0; if `step` is 0, they are `foot` times the powers of ten. */
+struct curve_scale {
+	double foot, step;
+	int ticks;
+};
+
+/* Where the values differ much, only a logarithm shows all of them. */
+static struct curve_scale curve_scale_of(const struct curves *all, bool is_rate)
+{
+	constexpr double least = 0.1;
+	constexpr double linear_most = 50;
+	double low = HUGE_VAL, high = least;
+
+	for (const struct curve *curve = all->at; curve < all->at + all->len; curve++)
+		for (size_t i = 0; i < curve->len; i++) {
+			const double *v = curve->points[i].value;
+
+			high = fmax(high, is_rate ? fmax(v[CURVE_RATE], v[CURVE_DUE])
+						  : v[CURVE_P99]);
+			if (is_rate)
+				low = fmin(low, curve->average / 2);
+			else if (v[CURVE_P50] >= 0)
+				low = fmin(low, v[CURVE_P50]);
 		}
-	curve_draw_rates(c, is_log);
-	curve_draw_latencies(c);
+	low = fmax(low, least);
+	if (high <= linear_most * low) {
+		double step = canvas_round_step(high / 4);
+
+		return (struct curve_scale){0, step, (int)(high / step) + 1};
+	}
+	low = pow(10, floor(log10(low)));
+	return (struct curve_scale){low, 0, (int)ceil(log10(high / low))};
+}
+
+static double curve_y(const struct canvas *c, const struct curve_scale *s, double value)
+{
+	double ticks = s->step > 0 ? value / s->step : log10(fmax(value / s->foot, 1));
+
+	return c->top + CURVE_PANEL_HEIGHT * (1 - ticks / s->ticks);
+}
+
+/* A logarithm has no 0, so its foot stands for all that is less. */
+static void curve_draw_scale(const struct canvas *c, const struct curve_scale *s)
+{
+	for (int i = 0; i <= s->ticks; i++) {
+		double value = s->step > 0 ? i * s->step : s->foot * pow(10, i);
+		int y = (int)lround(curve_y(c, s, value));
+
+		strbuf_addf(c->out, "<path class=\"kp-grid\" d=\"M%d %dH%d\"/>", c->left,
+			    y, CANVAS_RIGHT);
+		(void)draw_text(c->out,
+				(struct text_place){c->left - CANVAS_MARGIN, y + 4,
+						    c->left, FONT_PLAIN, "kp-e kp-dim"},
+				message_textf("%s%s", i == 0 && value > 0 ? "≤ " : "",
+					      canvas_number(c, value))
+					.en);
+	}
+}
+
+/* ---- the panels ---- */
+
+/* Steps, with a gap where there is no value. */
+static void curve_draw_line(const struct canvas *c, const struct curve_scale *s,
+			    const struct curve *curve, enum curve_value which)
+{
+	bool is_due = which == CURVE_DUE, is_joined = false;
+
+	strbuf_addf(c->out,
+		    "\n<path class=\"kp-%s\" stroke=\"%s\" stroke-width=\"%.1f\" d=\"",
+		    is_due ? "due" : "curve", curve->ink, is_due ? 1.2 : curve->width);
+	for (const struct curve_point *p = curve->points; p < curve->points + curve->len;
+	     p++) {
+		if (p->value[which] >= 0)
+			strbuf_addf(c->out, "%c%d %.1fH%d", is_joined ? 'L' : 'M',
+				    canvas_x(c, p->time.from_ns),
+				    curve_y(c, s, p->value[which]),
+				    canvas_x(c, p->time.to_ns));
+		is_joined = p->value[which] >= 0;
+	}
+	strbuf_addstr(c->out, "\"/>");
+}
+
+static void curve_draw_band(const struct canvas *c, const struct curve_scale *s,
+			    const struct curve *curve)
+{
+	strbuf_addf(c->out, "\n<path fill=\"%s\" fill-opacity=\"0.25\" d=\"", curve->ink);
+	for (const struct curve_point *p = curve->points; p < curve->points + curve->len;
+	     p++) {
+		int x = canvas_x(c, p->time.from_ns);
+
+		if (p->value[CURVE_P50] >= 0)
+			strbuf_addf(c->out, "M%d %.1fH%dV%.1fH%dz", x,
+				    curve_y(c, s, p->value[CURVE_P50]),
+				    canvas_x(c, p->time.to_ns),
+				    curve_y(c, s, p->value[CURVE_P99]), x);
+	}
+	strbuf_addstr(c->out, "\"/>");
+}
+
+static void curves_draw_panel(struct canvas *c, const struct curves *all,
+			      enum msg_id title)
+{
+	bool is_rate = title != MSG_G_LATENCY;
+	struct curve_scale s = curve_scale_of(all, is_rate);
+
+	c->top += CANVAS_MARGIN;
+	(void)draw_text(c->out,
+			(struct text_place){c->left, c->top + CANVAS_BASELINE,
+					    PICTURE_WIDTH - c->left, FONT_BOLD, nullptr},
+			canvas_words(c, title));
+	c->top += CANVAS_LINE + CANVAS_MARGIN;
+	canvas_backdrop(c, CURVE_PANEL_HEIGHT);
+	curve_draw_scale(c, &s);
+	for (size_t i = 0; i < all->len; i++)
+		if (is_rate)
+			curve_draw_line(c, &s, &all->at[i], CURVE_DUE);
+		else
+			curve_draw_band(c, &s, &all->at[i]);
+	for (size_t i = 0; i < all->len; i++)
+		curve_draw_line(c, &s, &all->at[i], is_rate ? CURVE_RATE : CURVE_P50);
+	c->top += CURVE_PANEL_HEIGHT;
+}
+
+static void curves_draw_keys(struct canvas *c, const struct curves *all)
+{
+	constexpr int sample = 16;
+	int x = c->left;
+
+	for (const struct curve *curve = all->at; curve < all->at + all->len; curve++) {
+		int at = canvas_flow(c, &x, sample + 4, curve->name);
+
+		strbuf_addf(c->out,
+			    "<path stroke=\"%s\" stroke-width=\"%.1f\" d=\"M%d %dh%d\"/>",
+			    curve->ink, curve->width, at, c->top + CANVAS_LINE / 2,
+			    sample);
+	}
+	c->top += CANVAS_LINE + CANVAS_MARGIN;
+}
+
+void canvas_draw_curves(struct canvas *c, const struct ids *workloads, bool is_load_test)
+{
+	SCOPED(curves_release) struct curves all = curves_make(c->w, workloads);
+
+	if (!all.len)
+		return;
+	curves_draw_panel(c, &all, is_load_test ? MSG_G_LOAD_RATE : MSG_G_RATE);
+	curves_draw_panel(c, &all, MSG_G_LATENCY);
+	canvas_axis(c, is_load_test ? MSG_G_LOAD_SECONDS : MSG_G_SECONDS);
+	if (all.len > 1 || !is_load_test)
+		curves_draw_keys(c, &all);
 }

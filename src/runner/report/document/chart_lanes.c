@@ -1,255 +1,47 @@
-/* chart_lanes.c - the upper panel of the chart: the rows of the timeline. */
+/* chart_lanes.c - the upper panel of the timeline's picture: phases, actions, rows and legend. */
+#include "base/mem.h"
 #include "runner/report/document/answers.h"
 #include "runner/report/document/canvas.h"
-#include "runner/report/sections/story.h"
+#include "runner/report/render/escape.h"
+#include "runner/report/timeline/look_inks.h"
 
-/* What is well is thin, what is not is high, so that colour is not all there is. */
-#define THIN 0.16
-#define HALF 0.28
-#define HIGH 0.40
+constexpr int LANE_HEIGHT = 21;
+/* Of the column with the names of the rows. */
+constexpr int LANE_NAMES_LEAST = 84;
+constexpr int LANE_NAMES_MOST = 210;
 
-#define INK_WHITE "#ffffff"
-#define INK_BLACK "#000000"
+static int int_larger(int a, int b)
+{
+	return a > b ? a : b;
+}
 
-static const struct {
-	const char *ink;
-	double half_height;
-	/* NULL: the bar has no text. */
-	const char *text_ink;
-} looks[LOOK_COUNT] = {
-	[LOOK_IDLE] = {INK_IDLE, THIN, INK_TEXT},
-	[LOOK_RUNNING] = {INK_PAUSED, THIN / 2, NULL},
-	[LOOK_ERRORS] = {INK_UNKNOWN, HALF, INK_WHITE},
-	[LOOK_FINE] = {INK_UP, THIN, NULL},
-	[LOOK_NAMED] = {INK_SKY, HALF, INK_BLACK},
-	[LOOK_DEGRADED] = {INK_DEGRADED, HALF, INK_BLACK},
-	[LOOK_SILENT] = {INK_UNRESPONSIVE, HALF, INK_BLACK},
-	[LOOK_HIT] = {INK_HIT, HIGH, INK_WHITE},
-	[LOOK_PAUSED] = {INK_PAUSED, HIGH, INK_WHITE},
-	[LOOK_PARTLY] = {INK_SOME, HALF, INK_BLACK},
-	[LOOK_STOPPED] = {INK_DOWN, HIGH, INK_WHITE},
-	[LOOK_DOWN] = {INK_DOWN, HIGH, INK_WHITE},
-	[LOOK_LAST_KNOWN] = {INK_PAUSED, HALF, INK_WHITE},
-	[LOOK_HOST_SILENT] = {INK_UNKNOWN, HIGH, INK_WHITE},
-	[LOOK_UNKNOWN] = {INK_IDLE, HIGH, INK_TEXT},
+static int int_smaller(int a, int b)
+{
+	return a < b ? a : b;
+}
+
+struct chart_lanes {
+	struct chart_lane {
+		struct timeline_row row;
+		const char *label;
+	} * at;
+	size_t len;
 };
 
-/* Above the rows: the phases, and the actions. */
-enum { ACTION_LANES = 4, HEAD_LANES = 1 + ACTION_LANES };
-/* In pixels, on both sides of the name of a row together. */
-enum { LABEL_MARGINS = 30 };
-
-static const enum row_kind lane_kinds[] = {ROW_NODE, ROW_CONTROLLER, ROW_WORKLOAD,
-					   ROW_YOURS, ROW_ISR};
-
-const char *lane_ink(enum bar_look look)
+static void chart_lanes_release(struct chart_lanes *all)
 {
-	return looks[look].ink;
+	for (size_t i = 0; i < all->len; i++)
+		timeline_row_release(&all->at[i].row);
+	free(all->at);
 }
+
+/* ---- which rows, in which words ---- */
 
 /* Without details, the pictures of the steps show the ISR. */
 static bool chart_shows_row(const struct writer *w, enum row_kind kind, size_t index)
 {
 	return w->is_verbose ||
 	       (kind != ROW_ISR && (kind != ROW_WORKLOAD || workload_is_main(w, index)));
-}
-
-static size_t chart_count_rows(const struct writer *w)
-{
-	size_t n = HEAD_LANES;
-
-	for (size_t k = 0; k < ARRAY_LEN(lane_kinds); k++)
-		for (size_t i = 0; i < timeline_rows_count(w->f, lane_kinds[k]); i++)
-			n += chart_shows_row(w, lane_kinds[k], i);
-	return n;
-}
-
-struct legend clients_legend(const struct writer *w)
-{
-	static const enum row_kind kinds[] = {ROW_WORKLOAD, ROW_YOURS};
-	bool is_drawn[LOOK_COUNT] = {false};
-	struct legend all = {0}, l = {0};
-
-	for (size_t k = 0; k < ARRAY_LEN(kinds); k++) {
-		legend_add(&all, w->f, kinds[k]);
-		for (size_t i = 0; i < timeline_rows_count(w->f, kinds[k]); i++) {
-			struct timeline_row r = timeline_row_make(w->f, kinds[k], i);
-
-			for (size_t b = 0; chart_shows_row(w, kinds[k], i) && b < r.len;
-			     b++)
-				is_drawn[r.bars[b].look] = true;
-			timeline_row_release(&r);
-		}
-	}
-	for (size_t i = 0; i < all.len; i++)
-		if (is_drawn[all.key[i].look])
-			l.key[l.len++] = all.key[i];
-	return l;
-}
-
-int lanes_height(const struct writer *w)
-{
-	return (int)chart_count_rows(w) * LANE;
-}
-
-/* Lanes go from above, the axis from below. */
-static double chart_row_y(const struct canvas *c, size_t lane)
-{
-	return (double)(c->n_lanes - lane) - 0.5;
-}
-
-static bool chart_draw_text(const struct canvas *c, const struct row_bar *b, double y,
-			    const char *text, const char *ink)
-{
-	return canvas_label(c, canvas_seconds(c, b->from_ns), canvas_seconds(c, b->to_ns),
-			    y, text, ink);
-}
-
-/* Their names; else their number, which is explained beneath the picture. */
-static void chart_draw_phases(const struct canvas *c)
-{
-	const struct phase_finding *p = c->w->f->phases;
-
-	for (size_t i = 0; i < c->w->plan->n_phases && p[i].begun; i++) {
-		size_t first = i;
-		bool is_named = false;
-
-		i = canvas_last_of_number(c, first);
-		for (size_t k = first; k <= i; k++)
-			is_named |= canvas_label(c, canvas_seconds(c, p[k].begin_ns),
-						 canvas_seconds(c, p[k].end_ns),
-						 chart_row_y(c, 0),
-						 w_phase_title(c->w, k), INK_TEXT);
-		if (!is_named)
-			(void)canvas_label(c, canvas_seconds(c, p[first].begin_ns),
-					   canvas_seconds(c, p[i].end_ns),
-					   chart_row_y(c, 0), w_phase_number(c->w, first),
-					   INK_TEXT);
-	}
-}
-
-/* The row in which a text from `from_s` on covers none before it; else the one that ends first. */
-static size_t action_row_for(const double ends_s[ACTION_LANES], double from_s)
-{
-	size_t best = 0;
-
-	for (size_t i = 0; i < ACTION_LANES && ends_s[best] > from_s; i++)
-		best = ends_s[i] < ends_s[best] ? i : best;
-	return best;
-}
-
-/* Beside their line, or as far right as there is room.
- * One that would cover another is left to the table of phases. */
-static void chart_draw_actions(const struct canvas *c)
-{
-	double ends_s[ACTION_LANES] = {0};
-	double letter_s = canvas_span(c) * (double)LETTER /
-			  (CHART_WIDTH - c->left - CHART_RIGHT);
-	double right_s = canvas_span(c) + 3 * letter_s;
-
-	for (const struct action_finding *a = c->w->f->actions;
-	     c->w->f->n_actions && a < c->w->f->actions + c->w->f->n_actions; a++) {
-		const char *text;
-		double from_s, width_s;
-		size_t row;
-
-		if (!canvas_shows_action(c->w->f, a))
-			continue;
-		text = w_plain(c->w, sentence_action_done(c->w->f, a));
-		from_s = canvas_seconds(c, a->requested_ns);
-		width_s = (double)(canvas_text_width(text) + 1) * letter_s;
-		if (from_s + width_s > right_s)
-			from_s = right_s > width_s ? right_s - width_s : 0;
-		row = action_row_for(ends_s, from_s);
-		if (ends_s[row] > from_s)
-			continue;
-		ends_s[row] = from_s + width_s;
-		canvas_write(
-			c,
-			"set label %s at first %.6f, first %.6f left offset char 0.4,0 front "
-			"noenhanced textcolor rgb '" INK_TEXT "' font ',10'\n",
-			text, from_s, chart_row_y(c, 1 + row));
-	}
-}
-
-/* Its whole text, or what fits of it; what was done to a node stands above the rows.
- * Controllers that follow each other have two colours. */
-static void chart_draw_bar(const struct canvas *c, const struct row_bar *b, double y,
-			   bool is_second, bool is_state_only)
-{
-	const char *ink = is_second ? INK_WHITE : looks[b->look].text_ink;
-	double half = looks[b->look].half_height;
-
-	canvas_box(c, canvas_seconds(c, b->from_ns), canvas_seconds(c, b->to_ns),
-		   y - half, y + half, is_second ? INK_UP : looks[b->look].ink);
-	if (!ink || (!is_state_only &&
-		     chart_draw_text(c, b, y, message_in(&b->text, c->w->lang), ink)))
-		return;
-	if (b->state != MSG_COUNT)
-		(void)chart_draw_text(c, b, y, phrase_template(b->state, c->w->lang),
-				      ink);
-	else if (b->value >= 0)
-		(void)chart_draw_text(
-			c, b, y,
-			b->look == LOOK_NAMED
-				? topology_name(&c->w->f->run->header.topology, b->value)
-				: message_signed(b->value).en,
-			ink);
-}
-
-/* ---- ISR: a step for each size ---- */
-
-static enum bar_look isr_look(enum bar_look look)
-{
-	return look == LOOK_FINE ? LOOK_NAMED : look;
-}
-
-struct legend isr_legend(const struct findings *f)
-{
-	static const struct legend_key keys[] = {{LOOK_NAMED, MSG_G_ISR_FULL},
-						 {LOOK_DEGRADED, MSG_G_ISR_SHORT},
-						 {LOOK_DOWN, MSG_G_ISR_TOO_SMALL},
-						 {LOOK_LAST_KNOWN, MSG_G_ISR_FROZEN},
-						 {LOOK_UNKNOWN, MSG_NO_VALUE}};
-	bool is_drawn[LOOK_COUNT] = {false};
-	struct legend l = {0};
-
-	for (size_t i = 0; i < timeline_rows_count(f, ROW_ISR); i++) {
-		struct timeline_row r = timeline_row_make(f, ROW_ISR, i);
-
-		for (size_t k = 0; k < r.len; k++)
-			is_drawn[isr_look(r.bars[k].look)] = true;
-		timeline_row_release(&r);
-	}
-	for (size_t i = 0; i < ARRAY_LEN(keys); i++)
-		if (is_drawn[keys[i].look])
-			l.key[l.len++] = keys[i];
-	return l;
-}
-
-/* The fewer replicas, the higher the bar. Neighbours of one size have one number. */
-static void chart_draw_isr(const struct canvas *c, const struct timeline_row *r,
-			   int replicas, double y)
-{
-	for (size_t i = 0; i < r->len; i++) {
-		struct row_bar b = r->bars[i];
-		enum bar_look look = isr_look(b.look);
-		double missing = b.value >= 0 && b.value < replicas
-					 ? (double)(replicas - b.value) / replicas
-					 : 0;
-		double half = 0.25 + 0.24 * missing;
-
-		while (i + 1 < r->len && r->bars[i + 1].value == b.value &&
-		       r->bars[i + 1].look == b.look)
-			b.to_ns = r->bars[++i].to_ns;
-		canvas_box(c, canvas_seconds(c, b.from_ns), canvas_seconds(c, b.to_ns),
-			   y - half, y + half, looks[look].ink);
-		if (b.value >= 0 && look != LOOK_UNKNOWN &&
-		    !chart_draw_text(c, &b, y, message_textf("ISR %d", b.value).en,
-				     looks[look].text_ink))
-			(void)chart_draw_text(c, &b, y, message_signed(b.value).en,
-					      looks[look].text_ink);
-	}
 }
 
 /* Workloads are called as in the document's text. */
@@ -266,62 +58,309 @@ static const char *chart_row_label(const struct writer *w, const struct timeline
 	return message_pool_keep(timeline_row_label(r, w->lang));
 }
 
-int lanes_left(const struct writer *w)
+/* One bar with its number for each size. */
+static void chart_join_isr(struct timeline_row *r)
 {
-	int left = CHART_LEFT_LEAST;
+	size_t n = 0;
 
-	for (size_t k = 0; k < ARRAY_LEN(lane_kinds); k++)
-		for (size_t i = 0; i < timeline_rows_count(w->f, lane_kinds[k]); i++) {
-			struct timeline_row r = timeline_row_make(w->f, lane_kinds[k], i);
-			int px = (int)canvas_text_width(chart_row_label(w, &r, i)) *
-					 LETTER +
-				 LABEL_MARGINS;
+	for (size_t i = 0; i < r->len; i++) {
+		struct row_bar b = r->bars[i];
 
-			if (chart_shows_row(w, lane_kinds[k], i) && px > left)
-				left = px < CHART_LEFT_MOST ? px : CHART_LEFT_MOST;
-			timeline_row_release(&r);
+		b.look = b.look == LOOK_FINE ? LOOK_NAMED : b.look;
+		if (b.look == LOOK_UNKNOWN)
+			b.value = -1;
+		b.text = b.value < 0 ? MESSAGE_PLAIN(STATE_NOT_OBSERVED)
+				     : message_textf("ISR %d", b.value);
+		if (n && r->bars[n - 1].value == b.value && r->bars[n - 1].look == b.look)
+			r->bars[n - 1].to_ns = b.to_ns;
+		else
+			r->bars[n++] = b;
+	}
+	r->len = n;
+}
+
+static struct chart_lanes chart_lanes_make(const struct writer *w)
+{
+	static const enum row_kind kinds[] = {ROW_NODE, ROW_CONTROLLER, ROW_WORKLOAD,
+					      ROW_YOURS, ROW_ISR};
+	struct chart_lanes all = {};
+
+	for (size_t k = 0; k < ARRAY_LEN(kinds); k++)
+		for (size_t i = 0; i < timeline_rows_count(w->f, kinds[k]); i++) {
+			if (!chart_shows_row(w, kinds[k], i))
+				continue;
+
+			struct timeline_row r = timeline_row_make(w->f, kinds[k], i);
+
+			if (r.kind == ROW_ISR)
+				chart_join_isr(&r);
+			*GROW(all.at, all.len) = (struct chart_lane){
+				r, chart_row_label(w, &r, i)};
 		}
-	return left;
+	return all;
 }
 
-static void chart_draw_row(const struct canvas *c, enum row_kind kind, size_t index,
-			   size_t lane)
-{
-	struct timeline_row r = timeline_row_make(c->w->f, kind, index);
-	double y = chart_row_y(c, lane);
+/* ---- phases and actions ---- */
 
-	canvas_write(c, "set ytics add (%s %.1f)\n",
-		     canvas_shortened(chart_row_label(c->w, &r, index),
-				      c->left - LABEL_MARGINS),
-		     y);
-	if (kind == ROW_ISR)
-		chart_draw_isr(c, &r, c->w->plan->topics[index].replication, y);
-	for (size_t i = 0, n = 0; kind != ROW_ISR && i < r.len; i++)
-		chart_draw_bar(c, &r.bars[i], y,
-			       kind == ROW_CONTROLLER && r.bars[i].look == LOOK_NAMED &&
-				       n++ % 2,
-			       kind == ROW_NODE);
-	timeline_row_release(&r);
+/* Phases of one number have the name of the first, as their step has. Where that has no room, it is added to `unnamed`. */
+static void chart_draw_phases(struct canvas *c, struct ids *unnamed)
+{
+	const struct phase_finding *p = c->w->f->phases;
+
+	for (size_t i = 0; i < c->w->plan->n_phases && p[i].begun; i++) {
+		size_t first = i;
+		struct picture_box b = {canvas_x(c, p[i].begin_ns), c->top, 0,
+					CANVAS_LINE + 2};
+
+		i = canvas_last_of_number(c, first);
+		b.width = canvas_x(c, p[i].end_ns) - b.x;
+		draw_rect(c->out, "phase", b, 0);
+		if (!canvas_label(c, b, w_phase_title(c->w, first), nullptr) &&
+		    canvas_label(c, b, w_phase_number(c->w, first), nullptr))
+			ids_add_once(unnamed, (int32_t)first);
+	}
+	c->top += CANVAS_LINE + 2;
 }
 
-void draw_lanes(struct canvas *c)
-{
-	int height = lanes_height(c->w);
-	size_t lane = HEAD_LANES;
+/* The text of an action. Its line hangs from it at `x`, through all tiers beneath. */
+struct action_flag {
+	int x, tier, from, to;
+	const char *text;
+};
 
-	c->n_lanes = chart_count_rows(c->w);
-	canvas_panel(c, height, curves_height(c->w) == 0);
-	if (curves_height(c->w) == 0)
-		canvas_write(c, "set xlabel %s noenhanced\n",
-			     phrase_template(MSG_G_SECONDS, c->w->lang));
-	canvas_backdrop(c);
-	chart_draw_phases(c);
+static bool action_flags_collide(const struct action_flag *a, const struct action_flag *b)
+{
+	const struct action_flag *upper = a->tier < b->tier ? a : b,
+				 *lower = upper == a ? b : a;
+
+	if (a->tier == b->tier)
+		return a->from <= b->to && b->from <= a->to;
+	return upper->x > lower->from && upper->x < lower->to && upper->x != lower->x;
+}
+
+/* The highest free place, right of its line or else left of it. */
+static bool action_flag_place(struct action_flag *flag, const struct action_flag *others,
+			      size_t n)
+{
+	constexpr int tiers_most = 6;
+	int width = picture_text_width(flag->text, FONT_PLAIN) + CANVAS_MARGIN;
+
+	flag->from = flag->x + width > PICTURE_WIDTH ? flag->x - width : flag->x;
+	flag->to = flag->from + width;
+	for (flag->tier = 0; flag->tier < tiers_most; flag->tier++) {
+		size_t i = 0;
+
+		while (i < n && !action_flags_collide(flag, &others[i]))
+			i++;
+		if (i == n)
+			return true;
+	}
+	return false;
+}
+
+/* One without a place has only its line through the rows. */
+static void chart_draw_actions(struct canvas *c)
+{
+	constexpr int tier_height = 14;
+	constexpr int text_most = PICTURE_WIDTH / 2 - 2 * CANVAS_MARGIN;
+	SCOPED(timeline_row_release)
+	struct timeline_row r = timeline_row_make(c->w->f, ROW_ACTIONS, 0);
+	struct action_flag *flags = xcalloc(r.len + 1, sizeof(*flags));
+	int top = c->top + 2;
+	size_t n = 0;
+
+	for (size_t i = 0; i < r.len; i++) {
+		flags[n] = (struct action_flag){
+			.x = canvas_x(c, r.bars[i].from_ns),
+			.text = message_pool_keep(picture_text_fit(
+				w_plain(c->w, r.bars[i].text), FONT_PLAIN, text_most))};
+		if (!action_flag_place(&flags[n], flags, n))
+			continue;
+		c->top = int_larger(c->top, top + (flags[n].tier + 1) * tier_height);
+		n++;
+	}
+	for (const struct action_flag *flag = flags; flag < flags + n; flag++) {
+		bool is_left = flag->from < flag->x;
+		int y = top + flag->tier * tier_height;
+
+		canvas_action_line(c, flag->x, y + 1, c->top);
+		(void)draw_text(c->out,
+				(struct text_place){flag->x + (is_left ? -3 : 3), y + 10,
+						    text_most, FONT_PLAIN,
+						    is_left ? "kp-e" : nullptr},
+				flag->text);
+	}
+	free(flags);
+}
+
+/* ---- rows ---- */
+
+/* Of a bar in the middle of `lane`. */
+static struct picture_box chart_bar_box(enum bar_look look, struct picture_box lane)
+{
+	static const int heights[] = {[BAR_THIN] = 5, [BAR_MEDIUM] = 13, [BAR_HIGH] = 19};
+	int height = int_smaller(heights[look_inks[look].height], lane.height);
+
+	return (struct picture_box){lane.x, lane.y + (lane.height - height) / 2,
+				    lane.width, height};
+}
+
+/* Its whole text, or what fits of it. What was done to a node stands above the rows. */
+static void chart_label_bar(const struct canvas *c, enum row_kind kind,
+			    const struct row_bar *b, struct picture_box box)
+{
+	const char *look = look_inks[b->look].is_dark ? "kp-m kp-inv" : nullptr;
+
+	if (look_inks[b->look].height == BAR_THIN ||
+	    (kind != ROW_NODE && canvas_label(c, box, w_plain(c->w, b->text), look)))
+		return;
+	if (b->state != MSG_COUNT)
+		(void)canvas_label(c, box, canvas_words(c, b->state), look);
+	else if (b->value >= 0 && kind == ROW_CONTROLLER)
+		(void)canvas_label(
+			c, box, topology_name(&c->w->f->run->header.topology, b->value),
+			look);
+	else if (b->value >= 0)
+		(void)canvas_label(c, box, message_signed(b->value).en, look);
+}
+
+/* The shortest bar is still seen. Controllers that follow each other have two shades. */
+static void chart_draw_bars(const struct canvas *c, const struct timeline_row *r,
+			    enum bar_look look)
+{
+	constexpr int least = 2;
+	int drawn_to = 0;
+
+	for (size_t i = 0, n = 0; i < r->len; i++) {
+		const struct row_bar *b = &r->bars[i];
+		int x = canvas_x(c, b->from_ns),
+		    to = int_larger(canvas_x(c, b->to_ns), x + least);
+
+		if (b->look != look || to <= drawn_to)
+			continue;
+
+		struct picture_box box = chart_bar_box(
+			look, (struct picture_box){x, c->top, to - x, LANE_HEIGHT});
+		bool is_second = r->kind == ROW_CONTROLLER && look == LOOK_NAMED &&
+				 n++ % 2;
+
+		draw_rect(c->out, is_second ? "second" : look_inks[look].name, box, 0);
+		chart_label_bar(c, r->kind, b, box);
+		drawn_to = to;
+	}
+}
+
+/* Worse looks come later, and so lie on top. */
+static void chart_draw_lane(struct canvas *c, const struct chart_lane *lane)
+{
+	xml_tag(c->out, "\n<g data-row=\"%s\">", lane->label);
+	(void)draw_text(c->out,
+			(struct text_place){c->left - CANVAS_MARGIN,
+					    c->top + LANE_HEIGHT / 2 + 4,
+					    c->left - CANVAS_MARGIN, FONT_PLAIN, "kp-e"},
+			lane->label);
+	for (enum bar_look look = 0; look < LOOK_COUNT; look++)
+		chart_draw_bars(c, &lane->row, look);
+	strbuf_addstr(c->out, "</g>");
+	c->top += LANE_HEIGHT;
+}
+
+/* ---- the legend ---- */
+
+static bool chart_lanes_have(const struct chart_lanes *all, unsigned kinds,
+			     enum bar_look look)
+{
+	for (size_t i = 0; i < all->len; i++)
+		for (size_t k = 0;
+		     kinds & 1U << all->at[i].row.kind && k < all->at[i].row.len; k++)
+			if (all->at[i].row.bars[k].look == look)
+				return true;
+	return false;
+}
+
+static void chart_name_keys(const struct canvas *c, const char *name)
+{
+	(void)draw_text(c->out,
+			(struct text_place){c->left - CANVAS_MARGIN,
+					    c->top + CANVAS_BASELINE, c->left, FONT_PLAIN,
+					    "kp-e kp-dim"},
+			name);
+}
+
+/* Those keys that a row of one of the `kinds`, a bit each, has. */
+static void chart_draw_keys(struct canvas *c, const struct chart_lanes *all,
+			    unsigned kinds, enum msg_id name, const struct legend *l)
+{
+	constexpr int swatch = 14;
+	int x = c->left;
+
+	for (const struct legend_key *key = l->key; key < l->key + l->len; key++) {
+		if (!chart_lanes_have(all, kinds, key->look))
+			continue;
+		if (x == c->left)
+			chart_name_keys(c, canvas_words(c, name));
+
+		int at = canvas_flow(c, &x, swatch + 4, canvas_words(c, key->state));
+
+		draw_rect(c->out, look_inks[key->look].name,
+			  chart_bar_box(key->look,
+					(struct picture_box){at, c->top + 2, swatch, 12}),
+			  0);
+	}
+	if (x > c->left)
+		c->top += CANVAS_LINE;
+}
+
+static void chart_draw_legend(struct canvas *c, const struct chart_lanes *all)
+{
+	static const struct legend isr = {{{LOOK_NAMED, MSG_G_ISR_FULL},
+					   {LOOK_DEGRADED, MSG_G_ISR_SHORT},
+					   {LOOK_DOWN, MSG_G_ISR_TOO_SMALL},
+					   {LOOK_LAST_KNOWN, MSG_G_ISR_FROZEN},
+					   {LOOK_UNKNOWN, MSG_STATE_NOT_OBSERVED}},
+					  5};
+	struct legend nodes = {}, clients = {};
+
+	legend_add(&nodes, c->w->f, ROW_NODE);
+	legend_add(&clients, c->w->f, ROW_WORKLOAD);
+	legend_add(&clients, c->w->f, ROW_YOURS);
+	chart_draw_keys(c, all, 1U << ROW_NODE, MSG_G_NODES, &nodes);
+	chart_draw_keys(c, all, 1U << ROW_WORKLOAD | 1U << ROW_YOURS, MSG_G_CLIENTS,
+			&clients);
+	chart_draw_keys(c, all, 1U << ROW_ISR, MSG_G_ISR, &isr);
+}
+
+static void chart_draw_phase_names(struct canvas *c, const struct ids *phases)
+{
+	int x = c->left;
+
+	chart_name_keys(c, message_textf("%s:", canvas_words(c, MSG_PAGE_PHASES)).en);
+	for (size_t i = 0; i < phases->len; i++)
+		(void)canvas_flow(c, &x, 0, w_phase_title(c->w, (size_t)phases->id[i]));
+	c->top += CANVAS_LINE;
+}
+
+void canvas_draw_lanes(struct canvas *c)
+{
+	SCOPED(chart_lanes_release) struct chart_lanes all = chart_lanes_make(c->w);
+	SCOPED(ids_release) struct ids unnamed = {};
+
+	c->left = LANE_NAMES_LEAST;
+	for (size_t i = 0; i < all.len; i++)
+		c->left = int_larger(c->left,
+				     picture_text_width(all.at[i].label, FONT_PLAIN) +
+					     CANVAS_MARGIN);
+	c->left = int_smaller(c->left, LANE_NAMES_MOST);
+	chart_draw_phases(c, &unnamed);
 	chart_draw_actions(c);
-	strbuf_addstr(c->script, "set ytics nomirror scale 0 noenhanced ('' -1)\n");
-	for (size_t k = 0; k < ARRAY_LEN(lane_kinds); k++)
-		for (size_t i = 0; i < timeline_rows_count(c->w->f, lane_kinds[k]); i++)
-			if (chart_shows_row(c->w, lane_kinds[k], i))
-				chart_draw_row(c, lane_kinds[k], i, lane++);
-	strbuf_addf(c->script, "set yrange [0:%zu]\nplot NaN notitle\n", lane);
-	canvas_end(c, height);
+	canvas_backdrop(c, (int)all.len * LANE_HEIGHT + 2);
+	for (size_t i = 0; i < all.len; i++)
+		chart_draw_lane(c, &all.at[i]);
+	c->top += 2;
+	canvas_axis(c, MSG_G_SECONDS);
+	chart_draw_legend(c, &all);
+	/* Without details, the headings of the steps have them. */
+	if (unnamed.len && c->w->is_verbose)
+		chart_draw_phase_names(c, &unnamed);
+	c->top += CANVAS_MARGIN;
 }

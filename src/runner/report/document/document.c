@@ -74,6 +74,15 @@ static void write_fresh(const struct report_request *t, enum medium medium,
 	}
 }
 
+void report_extras_release(struct report_extras *x)
+{
+	for (size_t i = 0; i < x->n_pictures; i++) {
+		free(x->pictures[i].path);
+		strbuf_release(&x->pictures[i].bytes);
+	}
+	free(x->pictures);
+}
+
 int writeup_merge(const char *file, const char *fresh, struct strbuf *out, struct err *e)
 {
 	struct strbuf old = STRBUF_INIT;
@@ -127,24 +136,30 @@ int writeup_pdf(const struct report_request *t, struct strbuf *out, struct err *
 
 int writeup_docx(const struct report_request *t, struct strbuf *out, struct err *e)
 {
-	struct strbuf markdown = STRBUF_INIT;
-	struct tree tree = {0};
-	int rc;
+	SCOPED(strbuf_release) struct strbuf markdown = {};
+	SCOPED(report_extras_release) struct report_extras pictures = {};
+	SCOPED(tree_release) struct tree tree = {};
+	struct report_request asked = *t;
 
-	write_fresh(t, MEDIUM_WORD, &tree);
+	asked.extras = &pictures;
+	write_fresh(&asked, MEDIUM_WORD, &tree);
 	tree_to_markdown(&tree, &markdown);
-	rc = converter_run("docx", &markdown, t->file, out, e);
-	strbuf_release(&markdown);
-	tree_release(&tree);
-	return rc;
+	return word_convert(t, &markdown, &pictures, out, e);
 }
 
-int writeup_svg(const struct report_request *t, struct strbuf *out, struct err *e)
+int writeup_svg(const struct report_request *t, struct strbuf *out, UNUSED struct err *e)
 {
-	return chart_draw(t, PICTURE_SVG, true, out, e);
+	struct report_request asked = *t;
+
+	asked.is_verbose = true;
+	chart_of_runs(&asked, out);
+	return 0;
 }
 
 int writeup_png(const struct report_request *t, struct strbuf *out, struct err *e)
 {
-	return chart_draw(t, PICTURE_PNG, true, out, e);
+	SCOPED(strbuf_release) struct strbuf svg = {};
+
+	return writeup_svg(t, &svg, e) < 0 ? -1
+					   : converter_run("png", &svg, t->file, out, e);
 }

@@ -161,17 +161,14 @@ static void overview_write_phases(struct writer *w)
 
 void write_course(struct writer *w)
 {
-	struct message no_chart;
-
 	w_part_begin(w, "course");
 	w_heading(w, MSG_H_COURSE);
 	if (w->is_verbose) {
 		w_paragraph(w, MESSAGE_PLAIN(S_TIMES));
 		overview_write_phases(w);
 	}
-	no_chart = figure_of_timeline(w);
-	if (no_chart.en)
-		write_char_timeline(w, no_chart);
+	if (!figure_of_timeline(w))
+		w_paragraph(w, MESSAGE_PLAIN(NO_FILE));
 	if (w->is_verbose && w->plan->n_programs)
 		w_paragraph(w, MESSAGE_PLAIN(OUTPUT_TERMS));
 	tree_close(w->tree);

@@ -41,15 +41,17 @@ void write_lessons(struct writer *w);
 /* What the other formats list, and no answer has: the application, programs, exits, remarks. */
 void write_other_findings(struct writer *w);
 
-/* chart.c: the timeline as a picture, drawn by gnuplot; and as characters where there is none. Kind ERR_ENVIRONMENT: gnuplot is missing, failed or took too long. */
-enum picture { PICTURE_SVG, PICTURE_PNG };
+/* chart.c: appends an SVG with the timelines of the runs below each other. Without details they have no curves, no ISR and only the main clients. */
+void chart_of_runs(const struct report_request *t, struct strbuf *out);
+/* The same of the load tests that began in these phases. False: there is none to draw. */
+[[nodiscard]] bool chart_of_load_tests(const struct writer *w, size_t first_phase,
+				       size_t last_phase, struct strbuf *out);
 
-/* The runs of `t` below each other, appended as the bytes of a file. Without `is_verbose` it has no curves, no ISR and only the main clients. */
-int chart_draw(const struct report_request *t, enum picture kind, bool is_verbose,
-	       struct strbuf *out, struct err *e);
-
-/* The timeline in characters, with the reason why it is not drawn. */
-void write_char_timeline(struct writer *w, struct message why);
+/* word.c: appends the document as a Word file. Fails as converter_run() does. */
+[[nodiscard]] int word_convert(const struct report_request *t,
+			       const struct strbuf *markdown,
+			       const struct report_extras *pictures, struct strbuf *out,
+			       struct err *e);
 
 /* print.c: appends the document as an HTML file. */
 void write_printable(const struct report_request *t, const struct tree *tree,

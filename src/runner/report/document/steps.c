@@ -137,7 +137,9 @@ void write_step(struct writer *w, const struct run_step *s)
 	w_part_begin(w, message_textf("step-%zu", s->number).en);
 	tree_add_heading(w->tree, 2, w_styled(w, run_step_title(w, s)), NULL);
 	write_step_commands(w, s);
-	run_step_write_picture(w, s);
+	/* Under a load test alone, the cluster looks as in the step before. */
+	if (!figure_of_load_tests(w, s) || s->number == 1 || run_step_has_fault(w, s))
+		run_step_write_picture(w, s);
 	if (s->number == 1)
 		all.from_ns = -1;
 	write_program_quotes(w, all,

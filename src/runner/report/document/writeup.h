@@ -13,12 +13,24 @@
 
 report_fn writeup_md;
 
+/* Frees the pictures. */
+void report_extras_release(struct report_extras *x);
+
 /* blocks_merge() into the document at `file`, which need not exist. */
 int writeup_merge(const char *file, const char *fresh, struct strbuf *out, struct err *e);
 
-/* "charts/timeline.svg", of the second run (1) "charts/timeline-2.svg", of a step "charts/step-3.svg". Beside another file than
- * report.md, they begin with its name: "charts/notes.svg", "charts/notes-step-3.svg". `step` 0: the timeline. Caller frees. */
-char *writeup_picture_name(const char *file, size_t run, size_t step);
+/* What a picture shows: the whole run, the cluster in a step, or the load test of a step. */
+enum writeup_picture {
+	PICTURE_OF_TIMELINE,
+	PICTURE_OF_STEP,
+	PICTURE_OF_LOAD,
+	WRITEUP_PICTURES
+};
+
+/* "charts/timeline.svg", of the second run (1) "charts/timeline-2.svg", "charts/step-3.svg", "charts/load-2.svg". Beside another
+ * file than report.md, they begin with its name: "charts/notes.svg", "charts/notes-step-3.svg". Caller frees. */
+char *writeup_picture_name(const char *file, size_t run, enum writeup_picture kind,
+			   size_t step);
 
 /* The same document as one HTML file for A4 paper, with its picture in it. */
 report_fn writeup_print;
@@ -27,7 +39,7 @@ report_fn writeup_print;
 report_fn writeup_pdf;
 report_fn writeup_docx;
 
-/* The timeline as a picture; needs gnuplot. */
+/* The timeline with all details as a picture; the PNG is made by converter.h. */
 report_fn writeup_svg;
 report_fn writeup_png;
 

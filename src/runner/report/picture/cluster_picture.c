@@ -2,7 +2,6 @@
 
 #include "base/mem.h"
 #include "runner/report/picture/picture_svg.h"
-#include "runner/report/render/converter.h"
 
 bool cluster_picture_is_known(const struct findings *f)
 {
@@ -106,11 +105,6 @@ struct message cluster_picture_summary(const struct findings *f, struct picture_
 	scenes_free(scene, 1);
 	cast_release(&cast);
 	return summary;
-}
-
-int cluster_picture_png(const struct strbuf *svg, struct strbuf *out, struct err *e)
-{
-	return converter_run("png", svg, NULL, out, e);
 }
 
 /* ---- the moments of a run ---- */

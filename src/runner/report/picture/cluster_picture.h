@@ -2,7 +2,7 @@
  * cluster_picture.h - the cluster at one moment as a picture: nodes, their partitions, the quorum, and whether writing and
  * reading work. What it shows: docs/reference/reports.md.
  *
- * All pictures of a run have the same size in one language. Pure, except for the PNG. Threads: one.
+ * All pictures of a run have the same size in one language. Pure. Threads: one.
  */
 #ifndef REPORT_PICTURE_CLUSTER_PICTURE_H
 #define REPORT_PICTURE_CLUSTER_PICTURE_H
@@ -32,9 +32,6 @@ void cluster_picture_of_description(const struct description *d, enum lang lang,
 
 /* One short line: the picture's alt text, and its stand-in where no picture can be shown. */
 struct message cluster_picture_summary(const struct findings *f, struct picture_moment m);
-
-/* Appends a PNG of twice the size. Fails as converter_run() does. */
-int cluster_picture_png(const struct strbuf *svg, struct strbuf *out, struct err *e);
 
 /* ---- for a page that plays the run ---- */
 

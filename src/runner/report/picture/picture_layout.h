@@ -1,5 +1,5 @@
 /*
- * picture_layout.h - the places in a picture, in pixels, and the room that texts take. Private to report/picture/.
+ * picture_layout.h - the places in a picture, in pixels. Private to report/picture/.
  *
  * A layout depends on the cast and the language alone, so nothing moves from one moment to the next.
  */
@@ -7,9 +7,9 @@
 #define REPORT_PICTURE_PICTURE_LAYOUT_H
 
 #include "runner/report/picture/picture_model.h"
+#include "runner/report/picture/svg.h"
 
 enum {
-	PICTURE_WIDTH = 680,
 	PICTURE_MARGIN = 6,
 	PICTURE_GAP = 6,
 	/* between the border of a box and its content */
@@ -22,10 +22,6 @@ enum {
 	CELL_SIDE = 17,
 	CELL_STEP = 20,
 	SUM_BAR_HEIGHT = 8,
-};
-
-struct picture_box {
-	int x, y, width, height;
 };
 
 struct shelf_place {
@@ -51,13 +47,5 @@ struct picture_layout {
 
 /* The caller frees `nodes`. */
 struct picture_layout picture_lay_out(const struct picture_cast *c, enum lang lang);
-
-enum picture_font { FONT_PLAIN, FONT_BOLD, FONT_LARGE };
-
-/* At least the width in DejaVu Sans, which is the widest of the usual fonts. */
-int picture_text_width(const char *text, enum picture_font font);
-
-/* A text that is too wide loses its middle, because names tend to differ at their ends. Caller frees. */
-char *picture_text_fit(const char *text, enum picture_font font, int width);
 
 #endif

@@ -7,51 +7,18 @@
 /* In grey print, the marks differ in fill, outline and shape. */
 const char *cluster_picture_style(void)
 {
-	return ".kp{font:11px Arial,'Liberation Sans',Helvetica,sans-serif;fill:#1c2430}"
-	       ".kp-paper{fill:#fff}.kp-b{font-weight:700}.kp-big{font-size:13px;font-weight:700}"
-	       ".kp-m{text-anchor:middle}.kp-e{text-anchor:end}"
-	       ".kp-dim{fill:#566070}.kp-inv{fill:#fff}.kp-red{fill:#8c1710}"
-	       ".kp-old{fill:#566070;font-style:italic}"
-	       ".kp-box{fill:#fff;stroke:#8b95a3}.kp-plain{fill:#f3f5f8;stroke:#d0d6de}"
-	       ".kp-good{fill:#e6f5ec;stroke:#4c9a6d}.kp-warn{fill:#fff2cc;stroke:#b07a00}"
-	       ".kp-bad{fill:#fbdedb;stroke:#9c1c15;stroke-width:2.2}"
-	       ".kp-stale{fill:#fff;stroke:#566070;stroke-dasharray:3 2}"
-	       ".kp-down{fill:#e6e8ec;stroke:#566070;stroke-dasharray:6 3}"
-	       ".kp-L{fill:#17559c;stroke:#17559c}.kp-S{fill:#d5e6f9;stroke:#17559c}"
-	       ".kp-l{fill:#b4bac4;stroke:#1c2430;stroke-dasharray:2 2}"
-	       ".kp-s{fill:#fff;stroke:#566070;stroke-dasharray:2 2}"
-	       ".kp-B{fill:#ffd666;stroke:#7a5500}.kp-X{fill:#fff;stroke:#d9837d}"
-	       ".kp-boss{fill:#1c2430}.kp-new{fill:#8e24c9;stroke:#fff;stroke-width:1.5}";
-}
-
-/* ---- shapes and texts ---- */
-
-void draw_rect(struct drawing *d, const char *look, struct picture_box b, int radius)
-{
-	strbuf_addf(d->out,
-		    "<rect class=\"kp-%s\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"",
-		    look, b.x, b.y, b.width, b.height);
-	if (radius)
-		strbuf_addf(d->out, " rx=\"%d\"", radius);
-	strbuf_addstr(d->out, "/>");
-}
-
-int draw_text(struct drawing *d, struct text_place p, const char *text)
-{
-	static const char *const fonts[] = {
-		[FONT_PLAIN] = "", [FONT_BOLD] = "kp-b", [FONT_LARGE] = "kp-big"};
-	char *fitted = picture_text_fit(text, p.font, p.width);
-	int width = picture_text_width(fitted, p.font);
-
-	strbuf_addf(d->out, "<text x=\"%d\" y=\"%d\"", p.x, p.y);
-	if (p.font || p.look)
-		strbuf_addf(d->out, " class=\"%s%s%s\"", fonts[p.font],
-			    p.font && p.look ? " " : "", p.look ? p.look : "");
-	strbuf_addch(d->out, '>');
-	xml_text(d->out, fitted);
-	strbuf_addstr(d->out, "</text>");
-	free(fitted);
-	return width;
+	return SVG_STYLE
+		".kp-old{fill:#566070;font-style:italic}"
+		".kp-box{fill:#fff;stroke:#8b95a3}.kp-plain{fill:#f3f5f8;stroke:#d0d6de}"
+		".kp-good{fill:#e6f5ec;stroke:#4c9a6d}.kp-warn{fill:#fff2cc;stroke:#b07a00}"
+		".kp-bad{fill:#fbdedb;stroke:#9c1c15;stroke-width:2.2}"
+		".kp-stale{fill:#fff;stroke:#566070;stroke-dasharray:3 2}"
+		".kp-down{fill:#e6e8ec;stroke:#566070;stroke-dasharray:6 3}"
+		".kp-L{fill:#17559c;stroke:#17559c}.kp-S{fill:#d5e6f9;stroke:#17559c}"
+		".kp-l{fill:#b4bac4;stroke:#1c2430;stroke-dasharray:2 2}"
+		".kp-s{fill:#fff;stroke:#566070;stroke-dasharray:2 2}"
+		".kp-B{fill:#ffd666;stroke:#7a5500}.kp-X{fill:#fff;stroke:#d9837d}"
+		".kp-boss{fill:#1c2430}.kp-new{fill:#8e24c9;stroke:#fff;stroke-width:1.5}";
 }
 
 const char *drawn_words(const struct drawing *d, struct message m)
@@ -85,7 +52,8 @@ static void draw_mark(struct drawing *d, enum replica_mark mark, struct picture_
 							 [REPLICA_OFFLINE] = "X"};
 
 	d->has_mark[mark] = true;
-	draw_rect(d, looks[mark], b, mark == REPLICA_BEHIND ? (b.height + 1) / 2 : 0);
+	draw_rect(d->out, looks[mark], b,
+		  mark == REPLICA_BEHIND ? (b.height + 1) / 2 : 0);
 	if (mark == REPLICA_OFFLINE)
 		strbuf_addf(d->out, "<path class=\"kp-X\" d=\"M%d %dl%d %d\"/>", b.x,
 			    b.y + b.height, b.width, -b.height);
@@ -154,12 +122,12 @@ static void draw_sum(struct drawing *d, size_t node, size_t shelf, struct pictur
 	if (!all)
 		return;
 	draw_bar(d, h, all, in);
-	width = draw_text(d, p, drawn_words(d, MESSAGE(PICTURE_LEADS, leads)));
+	width = draw_text(d->out, p, drawn_words(d, MESSAGE(PICTURE_LEADS, leads)));
 	if (d->layout->shelves[shelf].is_stacked)
 		p.y += PICTURE_LINE - 1;
 	else
 		p.x += width + PICTURE_GAP;
-	(void)draw_text(d, p, drawn_words(d, MESSAGE(PICTURE_ISR, in_sync, all)));
+	(void)draw_text(d->out, p, drawn_words(d, MESSAGE(PICTURE_ISR, in_sync, all)));
 	draw_change(d,
 		    (struct picture_box){in.x + in.width - CELL_SIDE, in.y, CELL_SIDE, 0},
 		    d->now->nodes[node].look == d->before->nodes[node].look &&
@@ -197,8 +165,8 @@ static void draw_badge(struct drawing *d, struct picture_box of, bool is_active)
 	if (picture_text_width(text, font) + 3 * PICTURE_PAD > of.width && is_active)
 		text = drawn_phrase(d, MSG_PICTURE_ACTIVE);
 	b.width = picture_text_width(text, font) + PICTURE_PAD;
-	draw_rect(d, is_active ? "boss" : "box", b, 7);
-	(void)draw_text(d,
+	draw_rect(d->out, is_active ? "boss" : "box", b, 7);
+	(void)draw_text(d->out,
 			(struct text_place){b.x + b.width / 2, b.y + 11, b.width, font,
 					    is_active ? "kp-m kp-inv" : "kp-m kp-dim"},
 			text);
@@ -230,15 +198,15 @@ static void draw_node(struct drawing *d, size_t i)
 	xml_tag(d->out, "\n<g data-node=\"%d\" data-state=\"%s\">", (int)who->id,
 		node_looks[n->look].key);
 	if (b.height > NODE_HEAD)
-		draw_rect(d, is_down ? "down" : "box", b, 4);
-	draw_rect(d, node_looks[n->look].head,
+		draw_rect(d->out, is_down ? "down" : "box", b, 4);
+	draw_rect(d->out, node_looks[n->look].head,
 		  (struct picture_box){b.x, b.y, b.width, NODE_HEAD - 1}, 4);
 	if (picture_text_width(who->name, FONT_LARGE) > p.width)
 		p.font = FONT_BOLD;
-	(void)draw_text(d, p, who->name);
+	(void)draw_text(d->out, p, who->name);
 	p = (struct text_place){p.x, p.y + 13, p.width, is_down ? FONT_BOLD : FONT_PLAIN,
 				is_down ? "kp-red" : NULL};
-	(void)draw_text(d, p, drawn_phrase(d, node_looks[n->look].words));
+	(void)draw_text(d->out, p, drawn_phrase(d, node_looks[n->look].words));
 	if (n->is_voter || is_active || !who->is_broker)
 		draw_badge(d, b, is_active);
 	for (size_t shelf = 0; who->is_broker && shelf < d->cast->n_shelves; shelf++)
@@ -267,11 +235,11 @@ static void draw_shelf_names(struct drawing *d)
 
 	if (!l->label_width || !d->cast->n_shelves)
 		return;
-	(void)draw_text(d, p, drawn_phrase(d, MSG_PICTURE_PARTITIONS));
+	(void)draw_text(d->out, p, drawn_phrase(d, MSG_PICTURE_PARTITIONS));
 	p.look = NULL;
 	for (size_t i = 0; i < d->cast->n_shelves; i++) {
 		p.y = l->brokers_top + l->shelves[i].y + 12;
-		(void)draw_text(d, p, drawn_shelf_name(d, i));
+		(void)draw_text(d->out, p, drawn_shelf_name(d, i));
 	}
 }
 
@@ -285,7 +253,7 @@ static void draw_heading(struct drawing *d)
 	struct message what = MESSAGE_NONE;
 
 	if (d->now->staleness != MSG_COUNT)
-		p.width -= draw_text(d, p, drawn_phrase(d, d->now->staleness)) +
+		p.width -= draw_text(d->out, p, drawn_phrase(d, d->now->staleness)) +
 			   PICTURE_GAP;
 	if (d->cast->begin_ns != NEVER)
 		what = message_at(d->now->at_ns - d->cast->begin_ns);
@@ -294,7 +262,7 @@ static void draw_heading(struct drawing *d)
 	if (d->cast->lacks_topics)
 		message_append(&what, ", ", MESSAGE_PLAIN(PICTURE_SOME_TOPICS));
 	if (what.en)
-		(void)draw_text(d,
+		(void)draw_text(d->out,
 				(struct text_place){PICTURE_MARGIN, p.y, p.width,
 						    FONT_PLAIN, "kp-dim"},
 				drawn_words(d, what));
@@ -318,28 +286,20 @@ static void draw_legend(struct drawing *d)
 			continue;
 		draw_mark(d, m, b);
 		p.x = b.x + b.width + 4;
-		b.x = p.x + draw_text(d, p, drawn_phrase(d, names[m])) + 8;
+		b.x = p.x + draw_text(d->out, p, drawn_phrase(d, names[m])) + 8;
 	}
 	if (!d->has_change)
 		return;
 	draw_change(d, (struct picture_box){b.x - 3, b.y + 6, b.width, b.height}, true);
 	p.x = b.x + b.width + 4;
-	(void)draw_text(d, p, drawn_phrase(d, MSG_PICTURE_KEY_CHANGED));
+	(void)draw_text(d->out, p, drawn_phrase(d, MSG_PICTURE_KEY_CHANGED));
 }
 
 void picture_draw(struct drawing *d)
 {
-	int height = d->layout->height;
-
-	strbuf_addf(d->out,
-		    "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"kp\" role=\"img\" "
-		    "width=\"%d\" height=\"%d\" viewBox=\"0 0 %d %d\">\n<title>",
-		    PICTURE_WIDTH, height, PICTURE_WIDTH, height);
-	xml_text(d->out, drawn_words(d, scene_summary(d->cast, d->now)));
-	strbuf_addstr(d->out, "</title>");
-	if (d->has_style)
-		strbuf_addf(d->out, "<style>%s</style>", cluster_picture_style());
-	draw_rect(d, "paper", (struct picture_box){0, 0, PICTURE_WIDTH, height}, 0);
+	svg_begin(d->out, d->layout->height,
+		  drawn_words(d, scene_summary(d->cast, d->now)),
+		  d->has_style ? cluster_picture_style() : nullptr);
 	draw_heading(d);
 	draw_tiles(d);
 	draw_shelf_names(d);

@@ -21,18 +21,6 @@ struct drawing {
 
 void picture_draw(struct drawing *d);
 
-/* `y` is its baseline. */
-struct text_place {
-	int x, y, width;
-	enum picture_font font;
-	/* more classes; or NULL */
-	const char *look;
-};
-
-/* `look` is a class without its prefix. */
-void draw_rect(struct drawing *d, const char *look, struct picture_box b, int radius);
-/* Shortens the text to its place. Returns the width that it may take. */
-int draw_text(struct drawing *d, struct text_place p, const char *text);
 /* A dot on the top right corner. */
 void draw_change(struct drawing *d, struct picture_box b, bool has_changed);
 const char *drawn_words(const struct drawing *d, struct message m);

@@ -105,15 +105,15 @@ static void draw_tile(struct drawing *d, const struct tile *t, struct picture_bo
 	const char *value = drawn_words(d, t->value);
 
 	xml_tag(d->out, "\n<g data-tile=\"%s\">", t->key);
-	draw_rect(d, t->look, b, 4);
-	(void)draw_text(d, p, drawn_words(d, t->caption));
+	draw_rect(d->out, t->look, b, 4);
+	(void)draw_text(d->out, p, drawn_words(d, t->caption));
 	p.y += 16;
 	p.font = picture_text_width(value, FONT_LARGE) <= p.width ? FONT_LARGE
 								  : FONT_BOLD;
 	p.look = strcmp(t->look, "stale") == 0 ? "kp-old"
 		 : strcmp(t->look, "bad") == 0 ? "kp-red"
 					       : NULL;
-	(void)draw_text(d, p, value);
+	(void)draw_text(d->out, p, value);
 	strbuf_addstr(d->out, "</g>");
 }
 

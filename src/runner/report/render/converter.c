@@ -21,23 +21,6 @@ enum {
 	COMPLAINT_CHARS = 200
 };
 
-/* Markdown has no widths of columns, and LibreOffice makes them all equal. */
-static const char widths_filter[] =
-	"function Table(t)\n"
-	"  if not t.colspecs then return end\n"
-	"  local s, sum = pandoc.utils.to_simple_table(t), 0\n"
-	"  for i, head in ipairs(s.headers) do\n"
-	"    local most = math.min(12, pandoc.text.len(pandoc.utils.stringify(head)))\n"
-	"    for _, row in ipairs(s.rows) do\n"
-	"      most = math.max(most, pandoc.text.len(pandoc.utils.stringify(row[i])))\n"
-	"    end\n"
-	"    s.widths[i] = (math.min(most, 80) + 3) ^ 0.7\n"
-	"    sum = sum + s.widths[i]\n"
-	"  end\n"
-	"  for i = 1, #s.widths do s.widths[i] = s.widths[i] / sum end\n"
-	"  return pandoc.utils.from_simple_table(s)\n"
-	"end\n";
-
 static const char *const browsers[] = {
 	"chromium",
 	"chromium-browser",
@@ -66,8 +49,6 @@ static const struct converter {
 	const char *const *programs;
 	/* for a shell in the folder of the input */
 	const char *arguments;
-	/* the text of filter.lua; or NULL */
-	const char *filter;
 	/* the last line of a complete output; NULL: only the exit code tells */
 	const char *last_line;
 } converters[] = {
@@ -76,19 +57,19 @@ static const struct converter {
 	 PRINT_INSTEAD, browsers,
 	 BROWSER_ARGUMENTS
 	 "--no-pdf-header-footer --print-to-pdf=\"$PWD/out.pdf\" ./in.html",
-	 NULL, "%%EOF"},
+	 "%%EOF"},
 	{"docx", "in.md", "out.docx",
 	 "a Word file needs pandoc: 'apt install pandoc' or 'brew install pandoc'",
-	 PRINT_INSTEAD, pandocs, "-f gfm-emoji --lua-filter filter.lua in.md -o out.docx",
-	 widths_filter, NULL},
+	 PRINT_INSTEAD, pandocs,
+	 "-f gfm-emoji --data-dir . --metadata-file metadata.yaml --lua-filter filter.lua in.md -o out.docx",
+	 NULL},
 	{"png", "in.svg", "out.png", PNG_INSTALL, SVG_INSTEAD, rsvgs,
-	 "--zoom 2 -o out.png in.svg", NULL, NULL},
+	 "--zoom 2 -o out.png in.svg", NULL},
 	/* The first line of the SVG has its size. */
 	{"png", "in.svg", "out.png", PNG_INSTALL, SVG_INSTEAD, browsers,
 	 BROWSER_ARGUMENTS
 	 "--hide-scrollbars --force-device-scale-factor=2 --screenshot=\"$PWD/out.png\" "
 	 "--window-size=\"$(read -r tag <in.svg; tag=${tag#*viewBox=?0 0 }; tag=${tag%%?>*}; echo \"${tag% *},${tag#* }\")\" ./in.svg",
-	 NULL,
 	 "D\xae"
 	 "B`\x82"},
 };
@@ -255,26 +236,33 @@ static int converter_remove_entry(const char *path, UNUSED const struct stat *st
 	return 0;
 }
 
+static int converter_write_file(const char *dir, const char *name,
+				const struct converter_file *f, struct err *e)
+{
+	SCOPED(text_free) char *path = path_join(dir, name);
+	SCOPED(text_free) char *folder = path_dir(path);
+
+	return file_make_dirs(folder, e) < 0
+		       ? -1
+		       : file_write_atomic(path, f->bytes, f->len, e);
+}
+
 static int converter_run_in(const struct converter *c, const char *program,
-			    const char *dir, const struct strbuf *source,
+			    const char *dir, const struct converter_file *files, size_t n,
 			    struct strbuf *out, struct err *e)
 {
-	char *input = path_join(dir, c->input), *output = path_join(dir, c->output);
-	char *filter = path_join(dir, "filter.lua");
-	int rc = file_write_atomic(input, strbuf_text(source), source->len, e);
+	SCOPED(text_free) char *output = path_join(dir, c->output);
+	int rc = 0;
 
-	if (rc == 0 && c->filter)
-		rc = file_write_atomic(filter, c->filter, strlen(c->filter), e);
-
+	for (size_t i = 0; rc == 0 && i < n; i++)
+		rc = converter_write_file(dir, i ? files[i].path : c->input, &files[i],
+					  e);
 	if (rc == 0)
 		rc = converter_execute(c, program, dir, output)
 			     ? file_read(output, CONVERTED_BYTES, out, e)
 			     : converter_fail(c, program, dir, e);
 	/* NOLINTNEXTLINE(concurrency-mt-unsafe): it does not change the current folder */
 	(void)nftw(dir, converter_remove_entry, 16, FTW_DEPTH | FTW_PHYS);
-	free(filter);
-	free(output);
-	free(input);
 	return rc;
 }
 
@@ -291,6 +279,14 @@ static char *converter_folder(const struct converter *c, const char *file)
 int converter_run(const char *format, const struct strbuf *source, const char *file,
 		  struct strbuf *out, struct err *e)
 {
+	struct converter_file only = {nullptr, strbuf_text(source), source->len};
+
+	return converter_run_files(format, &only, 1, file, out, e);
+}
+
+int converter_run_files(const char *format, const struct converter_file *files, size_t n,
+			const char *file, struct strbuf *out, struct err *e)
+{
 	const struct converter *c = converter_of(format);
 	const char *program = c && converter_check(format, e) == 0 ? converter_program(c)
 								   : NULL;
@@ -301,7 +297,7 @@ int converter_run(const char *format, const struct strbuf *source, const char *f
 
 	converter_catch_signals(before);
 	if (program)
-		rc = mkdtemp(dir) ? converter_run_in(c, program, dir, source, out, e)
+		rc = mkdtemp(dir) ? converter_run_in(c, program, dir, files, n, out, e)
 				  : err_set_errno(e, CODE_FILE_WRITE,
 						  "cannot write into '%s'", beside);
 	converter_restore_signals(before);

@@ -12,8 +12,21 @@
 /* Is its program there? Other formats need none. */
 int converter_check(const char *format, struct err *e);
 
-/* Appends the file made of `source`: HTML for a PDF, Markdown for Word, SVG for a PNG. It works in a new folder beside `file`. */
+/* Appends the file made of `source`: HTML for a PDF, SVG for a PNG of twice its size. It works in a new folder beside `file`. */
 int converter_run(const char *format, const struct strbuf *source,
 		  const char *file /* or NULL */, struct strbuf *out, struct err *e);
+
+struct converter_file {
+	/* within that folder */
+	const char *path;
+	const char *bytes;
+	size_t len;
+};
+
+/* The same of several files, of which the first is the source; its path is not used. Word needs those of document/word.c. */
+[[nodiscard]] int converter_run_files(const char *format,
+				      const struct converter_file *files, size_t n,
+				      const char *file /* or NULL */, struct strbuf *out,
+				      struct err *e);
 
 #endif

@@ -37,11 +37,11 @@ TEST(a_missing_engine_is_the_only_engine_finding)
 
 TEST(a_line_has_state_finding_and_remedy)
 {
-	checkup_add(&c, CHECK_WARNING, "gnuplot", xstrdup("not here"),
+	checkup_add(&c, CHECK_WARNING, "modules", xstrdup("not here"),
 		    xstrdup("apt-get it"));
 	checks_text(&c, 100, &out);
 	ck_assert_str_eq(strbuf_text(&out),
-			 "warning  gnuplot  not here; fix: apt-get it\n");
+			 "warning  modules  not here; fix: apt-get it\n");
 }
 
 TEST(the_daemon_is_docker_for_people_and_engine_for_scripts)
