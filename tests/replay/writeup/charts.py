@@ -97,7 +97,7 @@ def area(svg: str, results: str) -> Iterator[str]:
 
 def outage(svg: str, results: str, name: str) -> Iterator[str]:
     root = ElementTree.parse(svg).getroot()
-    row = next(g for g in all_of(root, "g") if g.attrib["data-row"].endswith(name))
+    row = next(g for g in all_of(root, "g") if g.get("data-row", "").endswith(name))
     drawn = max(float(x.attrib["width"]) for x in all_of(row, "rect", "kp-out")) * seconds_of_pixel(root)
     longest = next(w["run"]["longest_outage_ns"] for w in workloads(results) if w["name"] == name) / 1e9
     if abs(drawn - longest) > 1:

@@ -6,7 +6,7 @@ charts() { python3 "$top/tests/replay/writeup/charts.py" "$@"; }
 alone() { PATH=$work/empty "$KCHAOS" "$@"; }
 
 cd "$work" || exit 3
-for name in homework-example chaos-storm connect-task-dies; do
+for name in homework-example chaos-storm guide-check-bugs; do
 	unpack $name
 	for lang in en ru; do
 		check "$name.$lang is drawn without another program" alone report $name --lang $lang -o $name.$lang.svg

@@ -20,6 +20,8 @@ struct curve {
 	double width;
 	/* records that were due, per second */
 	double average;
+	/* It has no schedule: CURVE_DUE is its average. */
+	bool is_load_test;
 	struct curve_point *points;
 	size_t len;
 };
@@ -38,7 +40,7 @@ static void curves_release(struct curves *all)
 
 /* ---- from buckets to points ---- */
 
-/* Of latencies, a point has the worst of its buckets. */
+/* Its p99 is the worst of its buckets, and its p50 the mean of theirs, by records. */
 static struct curve_point curve_point_of(const struct findings *f,
 					 const struct workload_finding *w, size_t from,
 					 size_t to)
@@ -46,16 +48,21 @@ static struct curve_point curve_point_of(const struct findings *f,
 	struct span s = {f->begin_ns + (int64_t)from * f->bucket_ns,
 			 ns_min(f->begin_ns + (int64_t)to * f->bucket_ns, f->end_ns)};
 	struct curve_point p = {s, {[CURVE_P50] = -1, [CURVE_P99] = -1}};
+	struct span loaded =
+		w->perf ? span_within(s, (struct span){w->perf->from_ns, w->perf->to_ns})
+			: s;
+	double answered = 0, p50_sum = 0;
 
-	if (w->perf &&
-	    span_ns(span_within(s, (struct span){w->perf->from_ns, w->perf->to_ns})))
-		p.time = span_within(s, (struct span){w->perf->from_ns, w->perf->to_ns});
+	if (span_ns(loaded))
+		p.time = loaded;
 	for (const struct rate *r = w->rates + from; r < w->rates + to; r++) {
 		p.value[CURVE_RATE] += r->served / ns_to_s(span_ns(p.time));
 		p.value[CURVE_DUE] += r->due / ns_to_s(span_ns(p.time));
-		if (r->p50_ns < 0)
+		if (r->p50_ns < 0 || r->served + r->late == 0)
 			continue;
-		p.value[CURVE_P50] = fmax(p.value[CURVE_P50], 1000 * ns_to_s(r->p50_ns));
+		answered += r->served + r->late;
+		p50_sum += 1000 * ns_to_s(r->p50_ns) * (r->served + r->late);
+		p.value[CURVE_P50] = p50_sum / answered;
 		p.value[CURVE_P99] = fmax(p.value[CURVE_P99], 1000 * ns_to_s(r->p99_ns));
 	}
 	if (w->perf)
@@ -114,6 +121,7 @@ static struct curves curves_make(const struct writer *w, const struct ids *workl
 		const struct workload_plan *p = &w->plan->workloads[workloads->id[i]];
 		const struct workload_finding *found = &w->f->workloads[workloads->id[i]];
 		struct curve curve = {.name = p->name,
+				      .is_load_test = found->perf,
 				      .ink = inks[all.len % ARRAY_LEN(inks)],
 				      .width = all.len ? 1.1 : 2.4};
 
@@ -147,13 +155,13 @@ static struct curve_scale curve_scale_of(const struct curves *all, bool is_rate)
 			high = fmax(high, is_rate ? fmax(v[CURVE_RATE], v[CURVE_DUE])
 						  : v[CURVE_P99]);
 			if (is_rate)
-				low = fmin(low, curve->average / 2);
+				low = fmin(low, curve->average / 4);
 			else if (v[CURVE_P50] >= 0)
 				low = fmin(low, v[CURVE_P50]);
 		}
 	low = fmax(low, least);
 	if (high <= linear_most * low) {
-		double step = canvas_round_step(high / 4);
+		double step = canvas_round_step(high / 5);
 
 		return (struct curve_scale){0, step, (int)(high / step) + 1};
 	}
@@ -241,10 +249,10 @@ static void curves_draw_panel(struct canvas *c, const struct curves *all,
 	canvas_backdrop(c, CURVE_PANEL_HEIGHT);
 	curve_draw_scale(c, &s);
 	for (size_t i = 0; i < all->len; i++)
-		if (is_rate)
-			curve_draw_line(c, &s, &all->at[i], CURVE_DUE);
-		else
+		if (!is_rate)
 			curve_draw_band(c, &s, &all->at[i]);
+		else if (!all->at[i].is_load_test || title == MSG_G_LOAD_RATE)
+			curve_draw_line(c, &s, &all->at[i], CURVE_DUE);
 	for (size_t i = 0; i < all->len; i++)
 		curve_draw_line(c, &s, &all->at[i], is_rate ? CURVE_RATE : CURVE_P50);
 	c->top += CURVE_PANEL_HEIGHT;

@@ -128,29 +128,28 @@ struct action_flag {
 	const char *text;
 };
 
-static bool action_flags_collide(const struct action_flag *a, const struct action_flag *b)
+/* Do their texts overlap, or does the line of one pass the text of the other, if that counts? */
+static bool action_flags_collide(const struct action_flag *a, const struct action_flag *b,
+				 bool counts_lines)
 {
 	const struct action_flag *upper = a->tier < b->tier ? a : b,
 				 *lower = upper == a ? b : a;
 
 	if (a->tier == b->tier)
 		return a->from <= b->to && b->from <= a->to;
-	return upper->x > lower->from && upper->x < lower->to && upper->x != lower->x;
+	return counts_lines && upper->x > lower->from && upper->x < lower->to;
 }
 
-/* The highest free place, right of its line or else left of it. */
+/* In the highest free tier. */
 static bool action_flag_place(struct action_flag *flag, const struct action_flag *others,
-			      size_t n)
+			      size_t n, bool counts_lines)
 {
-	constexpr int tiers_most = 6;
-	int width = picture_text_width(flag->text, FONT_PLAIN) + CANVAS_MARGIN;
+	int tiers = counts_lines ? 4 : 9;
 
-	flag->from = flag->x + width > PICTURE_WIDTH ? flag->x - width : flag->x;
-	flag->to = flag->from + width;
-	for (flag->tier = 0; flag->tier < tiers_most; flag->tier++) {
+	for (flag->tier = 0; flag->tier < tiers; flag->tier++) {
 		size_t i = 0;
 
-		while (i < n && !action_flags_collide(flag, &others[i]))
+		while (i < n && !action_flags_collide(flag, &others[i], counts_lines))
 			i++;
 		if (i == n)
 			return true;
@@ -158,11 +157,23 @@ static bool action_flag_place(struct action_flag *flag, const struct action_flag
 	return false;
 }
 
-/* One without a place has only its line through the rows. */
+/* Right of its line, or else left of it. */
+static struct action_flag action_flag_of(const struct canvas *c, const struct row_bar *b)
+{
+	int x = canvas_x(c, b->from_ns),
+	    room = int_larger(x, PICTURE_WIDTH - x) - CANVAS_MARGIN;
+	const char *text = message_pool_keep(
+		picture_text_fit(w_plain(c->w, b->text), FONT_PLAIN, room));
+	int width = picture_text_width(text, FONT_PLAIN) + CANVAS_MARGIN;
+	int from = x + width > PICTURE_WIDTH ? x - width : x;
+
+	return (struct action_flag){x, 0, from, from + width, text};
+}
+
+/* In a crowd, lines pass behind texts. An action without any place has only its line through the rows. */
 static void chart_draw_actions(struct canvas *c)
 {
 	constexpr int tier_height = 14;
-	constexpr int text_most = PICTURE_WIDTH / 2 - 2 * CANVAS_MARGIN;
 	SCOPED(timeline_row_release)
 	struct timeline_row r = timeline_row_make(c->w->f, ROW_ACTIONS, 0);
 	struct action_flag *flags = xcalloc(r.len + 1, sizeof(*flags));
@@ -170,25 +181,28 @@ static void chart_draw_actions(struct canvas *c)
 	size_t n = 0;
 
 	for (size_t i = 0; i < r.len; i++) {
-		flags[n] = (struct action_flag){
-			.x = canvas_x(c, r.bars[i].from_ns),
-			.text = message_pool_keep(picture_text_fit(
-				w_plain(c->w, r.bars[i].text), FONT_PLAIN, text_most))};
-		if (!action_flag_place(&flags[n], flags, n))
-			continue;
-		c->top = int_larger(c->top, top + (flags[n].tier + 1) * tier_height);
-		n++;
+		flags[n] = action_flag_of(c, &r.bars[i]);
+		if (action_flag_place(&flags[n], flags, n, true) ||
+		    action_flag_place(&flags[n], flags, n, false))
+			c->top = int_larger(c->top,
+					    top + (flags[n++].tier + 1) * tier_height);
 	}
+	for (const struct action_flag *flag = flags; flag < flags + n; flag++)
+		canvas_action_line(c, flag->x, top + flag->tier * tier_height + 1,
+				   c->top);
 	for (const struct action_flag *flag = flags; flag < flags + n; flag++) {
+		struct picture_box b = {flag->from + 1, top + flag->tier * tier_height,
+					flag->to - flag->from - 2, tier_height};
 		bool is_left = flag->from < flag->x;
-		int y = top + flag->tier * tier_height;
 
-		canvas_action_line(c, flag->x, y + 1, c->top);
+		strbuf_addstr(c->out, "\n<g>");
+		draw_rect(c->out, "paper", b, 0);
 		(void)draw_text(c->out,
-				(struct text_place){flag->x + (is_left ? -3 : 3), y + 10,
-						    text_most, FONT_PLAIN,
+				(struct text_place){flag->x + (is_left ? -3 : 3),
+						    b.y + 10, b.width, FONT_PLAIN,
 						    is_left ? "kp-e" : nullptr},
 				flag->text);
+		strbuf_addstr(c->out, "</g>");
 	}
 	free(flags);
 }
@@ -334,7 +348,7 @@ static void chart_draw_phase_names(struct canvas *c, const struct ids *phases)
 {
 	int x = c->left;
 
-	chart_name_keys(c, message_textf("%s:", canvas_words(c, MSG_PAGE_PHASES)).en);
+	chart_name_keys(c, message_textf("%s:", canvas_words(c, MSG_T_PHASE)).en);
 	for (size_t i = 0; i < phases->len; i++)
 		(void)canvas_flow(c, &x, 0, w_phase_title(c->w, (size_t)phases->id[i]));
 	c->top += CANVAS_LINE;
