@@ -21,6 +21,8 @@
 	X(H_WHOLE_RUN, "The whole run", "Прогон в целом") \
 	X(STEP_DONE, "**Done:** {0}.", "**Сделано:** {0}.") \
 	X(STEP_LOAD_LIKE, "kchaos sent the same load as this command:", "kchaos дал такую же нагрузку, как эта команда:") \
+	X(STEP_LOAD_JOINED, "kchaos sent the records of this command, in batches of up to {0} bytes:", \
+	  "kchaos отправил те же записи, что и эта команда, пакетами до {0} байт:") \
 	X(STEP_COMMANDS_LIKE, "kchaos did the same through the API of Docker:", "kchaos сделал то же через API Docker:") \
 	X(STEP_KILLED, "Docker had to kill {0}", "Docker завершил {0} принудительно") \
 	X(STEP_LATER, "{0} later", "спустя {0}") \
@@ -37,13 +39,15 @@
 	X(B_SCRIPT_NO_ERROR, "{0} printed no error.", "Ошибок в выводе {0} нет.") \
 	X(B_WRITES_STEADY, "Writing to {0} went on", "Запись в {0} продолжалась") \
 	X(B_WRITES_PAUSED, "Writing to {0} paused for {1}", "Запись в {0} прерывалась на {1}") \
-	X(B_WRITES_RESUMED, "Writing to {0} resumed after {1}", "Запись в {0} возобновилась спустя {1}") \
+	X(B_WRITES_RESUMED, "Writing to {0} resumed {2} into this step, after an outage of {1}", \
+	  "Запись в {0} возобновилась через {2} после начала шага; простой длился {1}") \
 	X(B_WRITES_STOPPED, "Writing to {0} stopped for {1}", "Запись в {0} остановилась на {1}") \
 	X(B_WRITES_STILL_STOPPED, "Writing to {0} did not resume", "Запись в {0} не возобновилась") \
 	X(B_WRITES_UNSEEN, "Writing to {0} could not be observed all the time", "Запись в {0} удалось наблюдать не всё время") \
 	X(B_READS_STEADY, "The group {0} went on reading", "Группа {0} продолжала читать") \
 	X(B_READS_PAUSED, "The group {0} paused for {1}", "Группа {0} простаивала {1}") \
-	X(B_READS_RESUMED, "The group {0} resumed after {1}", "Группа {0} возобновила чтение спустя {1}") \
+	X(B_READS_RESUMED, "The group {0} resumed {2} into this step, after an outage of {1}", \
+	  "Группа {0} возобновила чтение через {2} после начала шага; простой длился {1}") \
 	X(B_READS_STOPPED, "The group {0} stalled for {1}", "Группа {0} остановилась на {1}") \
 	X(B_READS_STILL_STOPPED, "The group {0} did not resume", "Группа {0} не возобновила чтение") \
 	X(B_READS_UNSEEN, "The group {0} could not be observed all the time", "Группу {0} удалось наблюдать не всё время") \
@@ -58,7 +62,7 @@
 	  "в ISR {0} была отказавшая реплика или слишком мало реплик") \
 	X(B_DEAD_IN_ISR, "{0} waited for a replica that was down", "лидер {0} ждал отказавшую реплику") \
 	X(B_AND_NO_CONTROLLER, "{0}, and no controller was active", "{0}, и не было активного контроллера") \
-	X(B_KAFKAS_SHARE, "{0}; Kafka was ready after {1}", "{0}; Kafka была готова спустя {1}") \
+	X(B_KAFKAS_SHARE, "{0}; Kafka was not ready for the first {1} of it", "{0}; из этого времени Kafka не была готова {1}") \
 	X(B_KAFKA_IS_READY, "{0}, although Kafka was ready again", "{0}, хотя Kafka уже была готова") \
 	/* kchaos' clients */ \
 	X(B_OWN_PRODUCERS, "kchaos' {1:producer|producers} {0}", "{1:Пробный продюсер|Пробные продюсеры|Пробные продюсеры} {0}") \
@@ -116,7 +120,7 @@
 	X(B_OUT, "{0} for {1}: {4}.", "{0} (простой — {1}): {4}.") \
 	X(B_PAUSED, "{0} for {1}.", "{0} (простой — {1}).") \
 	X(B_OUT_OPEN, "{0} until the end of the run: {2}.", "{0} до конца прогона: {2}.") \
-	X(B_RESUMED, "{0} {1:was|were} available again after {3}.", "{0} снова {1:заработал|заработали|заработали}; простой длился {3}.") \
+	X(B_RESUMED, "{0} {1:was|were} available again after an outage of {3}.", "{0} снова {1:заработал|заработали|заработали}; простой длился {3}.") \
 	X(B_NOTHING_TO_READ, "{0} {1:was|were} left with nothing to read.", "{0} не {1:получал|получали|получали} новых записей.") \
 	X(B_REFUSED, "By {0:its log|their logs}, {1} refused writes with {3}.", \
 	  "{1} {0:отклонял|отклоняли|отклоняли} запись с ошибкой {3}.") \
@@ -146,7 +150,7 @@
 	X(B_READS_ENDED, "The group {0} stalled until the end of the run", "Группа {0} остановилась до конца прогона") \
 	X(B_WRITES_RARE, "{0} got no record, but none was overdue", "В {0} не было записей, но их паузы и обычно так долги") \
 	X(B_PROGRAM_EXITED, "{0} had exited", "программа {0} завершилась") \
-	X(B_RESUMED_WHY, "{0} {1:was|were} available again after {3} in which {4}.", \
+	X(B_RESUMED_WHY, "{0} {1:was|were} available again after an outage of {3} in which {4}.", \
 	  "{0} снова {1:заработал|заработали|заработали}; простой длился {3}, в это время {4}.") \
 	X(STEP_MORE_ACTIONS, "{0} more {0:action|actions}", "ещё {0} {0:действие|действия|действий}") \
 	X(B_IN_CLUSTER, "In the whole cluster: {0}.", "Во всём кластере: {0}.") \

@@ -418,7 +418,8 @@ static void progress_say(struct writer *w, const struct answer_query *q,
 	struct message m = MESSAGE_OF(
 		words[p.kind][x->kind == SUBJECT_GROUP], message_code(x->watch->name),
 		sentence_with_user_wait(w->f, p.stall,
-					message_duration(span_ns(p.stall))));
+					message_duration(span_ns(p.stall))),
+		message_duration(ns_max(p.stall.to_ns - q->s.from_ns, 0)));
 
 	w_say(w, MESSAGE_FILL("{0}.",
 			      span_ns(p.stall) ? progress_add_why(w, q, x, p, m) : m));

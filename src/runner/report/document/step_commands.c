@@ -27,9 +27,12 @@ static void commands_add_load_test(const struct writer *w, const struct workload
 {
 	static const char *const shared[] = {"linger.ms", "batch.size",
 					     "compression.type"};
+	const int64_t joined = workload_joined_batch_bytes(
+		w->plan, &w->f->run->header.topology, p);
 
 	strbuf_addf(out, "# %s\nkafka-producer-perf-test.sh --topic ",
-		    w_plain(w, MESSAGE_PLAIN(STEP_LOAD_LIKE)));
+		    w_plain(w, joined ? MESSAGE(STEP_LOAD_JOINED, joined)
+				      : MESSAGE_PLAIN(STEP_LOAD_LIKE)));
 	shell_append_quoted(out, p->topic);
 	strbuf_addf(
 		out,
