@@ -14,6 +14,9 @@ for name in homework-example chaos-storm guide-check-bugs; do
 	done
 	check "no fault of $name has the colour of what is well" charts colours $name.en.svg
 done
+unpack one-voter
+check "a run that ended before its first phase has one number on its axis" \
+	[ "$(alone report one-voter --format svg | grep -o '>[0-9.]*</text>')" = '>0</text>' ]
 refuses_png() { ! alone report chaos-storm -o none.png 2>said && [ ! -e none.png ] && grep -q 'needs rsvg-convert' said; }
 check "a PNG names the program that it needs" refuses_png
 check "a document without a file says how to get its timeline" grep -q '^The timeline is a picture' <(alone report chaos-storm --format md)

@@ -32,7 +32,7 @@ const char *canvas_number(const struct canvas *c, double value)
 {
 	int digits = 0;
 
-	for (double v = value; digits < 3 && fabs(v - round(v)) > 1e-6; v *= 10)
+	while (digits < 3 && fabs(remainder(value * pow(10, digits), 1)) > 1e-6)
 		digits++;
 	return w_plain(c->w, message_decimal(value, digits));
 }
@@ -121,8 +121,8 @@ void canvas_axis(struct canvas *c, enum msg_id title)
 	constexpr int ticks_most = 10;
 	constexpr int tick = 3;
 	constexpr int room = 60;
-	double whole = fmax(ns_to_s(span_ns(c->time)), 0.01);
-	double step = canvas_round_step(whole / ticks_most);
+	double whole = ns_to_s(span_ns(c->time));
+	double step = canvas_round_step(fmax(whole / ticks_most, 0.001));
 
 	strbuf_addf(c->out, "\n<path class=\"kp-axis\" d=\"M%d %dH%d\"/>", c->left,
 		    c->top, CANVAS_RIGHT);
