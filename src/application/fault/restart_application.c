@@ -10,7 +10,7 @@
 
 static const struct field restart_application_fields[] = {
 	{"hang", FIELD_DURATION, 0, NULL, NULL,
-	 "time for which all running brokers are paused before the kill; they resume before the start"},
+	 "how long all brokers are paused before the kill"},
 	{"backlog", FIELD_BOOL, 0, "false", NULL,
 	 "only the readers: pause them for 5 s, and kill each at its next commit"},
 	APPLICATION_KEYS,
@@ -154,12 +154,11 @@ static const struct action_row restart_application_row = {
 	.type.sentence =
 		{"the application[except: except {except}] killed[hang: after Kafka hung for {hang},][backlog: within a backlog,] and started again",
 		 "приложение[except:, кроме {except}]: принудительное завершение[hang: после зависания Kafka на {hang}][backlog: при разборе очереди] и запуск"},
-	.help = "kill the running programs of the scenario and the services that the capture has seen as clients, and start them again",
+	.help = "kill the scenario's programs and the services that are clients, and start them again",
 	.example = "restart-application: {hang: 2s}",
 	.needs = "a capture, or a workload with `program` or `service`",
 	.proven = "each of them has ended, and runs again",
-	.undone =
-		"services are started again, and brokers resumed, if the action was interrupted",
+	.undone = "services are started again, and brokers resumed",
 	.fits = restart_application_fits,
 	.bounds = restart_application_bounds,
 	.possible = restart_application_possible,

@@ -4,6 +4,7 @@
 #include "runner/report/sections/story.h"
 
 #include "base/shell_word.h"
+#include "model/plan/joined_batches.h"
 #include "model/plan/program.h"
 
 enum { COMMANDS_SHOWN = 8 };
