@@ -92,23 +92,62 @@ static void backlog_put_longest_first(struct reading_parts *all, size_t from)
 		}
 }
 
+static bool client_writes_beside_kchaos(const struct plan *plan,
+					const struct live_client *c)
+{
+	for (size_t i = 0; i < plan->n_workloads; i++)
+		if (plan->workloads[i].ask == OPERATION_RECORD &&
+		    text_list_has(&c->topics_written, plan->workloads[i].topic))
+			return true;
+	return false;
+}
+
+/* Their records have no ids, so the loss of the one that a reader has in hand would not be seen. The caller releases them. */
+static struct application_parts backlog_other_writers(
+	struct action_ctx *ctx, const struct action_plan *a,
+	const struct application_parts *readers)
+{
+	SCOPED(live_traffic_release) struct live_traffic t = action_copy_traffic(ctx);
+	SCOPED(application_parts_release) struct application_parts running = {0};
+	struct application_parts writers = {0};
+
+	(void)application_find_parts(ctx, a, &running, &(struct err){0});
+	for (const struct live_client *c = t.clients; c < t.clients + t.n_clients; c++) {
+		if (!client_writes_beside_kchaos(ctx->plan, c) ||
+		    !application_has_client(&running, &t, c) ||
+		    application_has_client(readers, &t, c))
+			continue;
+		if (c->service)
+			text_list_add_once(&writers.services, c->service);
+		else if (c->program)
+			text_list_add_once(&writers.programs, c->program);
+	}
+	return writers;
+}
+
 int kill_readers_in_backlog(struct chain *s, const struct action_plan *a,
 			    struct strbuf *text, struct err *e)
 {
 	struct reading_parts all;
 	struct application_parts readers = {0};
+	SCOPED(application_parts_release) struct application_parts writers = {0};
 	int rc = reading_parts_find(s->ctx, a, &all, e);
 
 	for (size_t i = 0; i < all.len; i++)
 		application_parts_add(&readers, &all.at[i].parts);
 	application_append_names(&readers.services, text);
 	application_append_names(&readers.programs, text);
+	writers = backlog_other_writers(s->ctx, a, &readers);
+	if (rc == 0)
+		rc = application_change(s, "pause-client", "pause", &writers, e);
 	if (rc == 0)
 		rc = backlog_build(s, &all, &readers, e);
 	for (size_t i = 0; rc == 0 && i < all.len; i++) {
 		backlog_put_longest_first(&all, i);
 		rc = backlog_kill_part(s, &all, &all.at[i], e);
 	}
+	if (rc == 0)
+		rc = application_change(s, "start-client", "unpause", &writers, e);
 	if (rc == 0)
 		rc = application_start_again(s, a, &readers, text, e);
 	application_parts_release(&readers);
