@@ -1,6 +1,7 @@
 /* available - the share of due records that were served in time. */
 #include "runner/expect/busy.h"
 #include "runner/expect/fields.h"
+#include "runner/expect/headline.h"
 
 static struct message availability_format(const struct evaluation *j,
 					  const struct target *t, const struct share *s)
@@ -13,7 +14,8 @@ static struct message availability_format(const struct evaluation *j,
 	if (!s->due)
 		return MESSAGE(NO_DEMAND, who);
 	return MESSAGE(SERVED_SHARE,
-		       message_units("%.3f", 100.0 * (double)s->served / (double)s->due),
+		       message_units("%.3f", share_percent((double)s->served * 1e6 /
+							   (double)s->due)),
 		       who, s->served, s->due);
 }
 
@@ -43,7 +45,7 @@ static void availability_check_limit(struct evaluation *j, const struct target *
 	if (s.due)
 		r.value = (double)s.served * 1e6 / (double)s.due;
 	r.brief = MESSAGE(FAILED_AVAILABLE, t->plan->name,
-			  message_units("%.5g %%", r.value / 1e4));
+			  message_units("%.5g %%", share_percent(r.value)));
 	if (s.served > 0 && s.served < s.due) /* one record more or less */
 		r.bar = 1e6 / (double)s.due;
 	/* One late record is what any busy machine causes, and a short phase has too few records to allow for it. */

@@ -46,6 +46,11 @@ bool failure_is_time(const struct expect_result *j)
 	       params_num(&j->expect->params, "time", -1) == (int64_t)j->limit;
 }
 
+double share_percent(double ppm)
+{
+	return (double)(int64_t)(ppm / 10) / 1000;
+}
+
 struct message failure_value(const struct expect_result *j)
 {
 	if (failure_is_time(j) &&
@@ -55,7 +60,7 @@ struct message failure_value(const struct expect_result *j)
 	if (failure_is_time(j))
 		return message_duration((int64_t)j->value);
 	if (failure_form(j) == BOUND_SHARE)
-		return message_units("%.5g %%", j->value / 1e4);
+		return message_units("%.5g %%", share_percent(j->value));
 	if (failure_form(j) != BOUND_COUNT)
 		return MESSAGE_PLAIN(FIGURE_NOT_MET);
 	return message_units(expect_is(j->expect, EXPECT_OF_RATE) ? "%.1f" : "%.0f",

@@ -18,6 +18,9 @@ struct message failure_sentence(const struct findings *f, const struct expect_re
 
 bool failure_is_worse(const struct expect_result *a, const struct expect_result *b);
 
+/* Rounded down to three decimals, as in the tables: 100 % means all. */
+[[nodiscard]] double share_percent(double ppm);
+
 /* The value that failed, as that sentence writes it: "13.50 s ± 20 ms", "24"; "not met" if it is no number. */
 struct message failure_value(const struct expect_result *j);
 bool failure_is_time(const struct expect_result *j);
