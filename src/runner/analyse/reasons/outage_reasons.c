@@ -350,6 +350,9 @@ static void outage_find_lasting_cause(const struct reason_ctx *c, struct window 
 {
 	const struct state_interval *m = p->moment;
 
+	if (w->why.reason == REASON_NO_QUORUM && w->outage.action < 0)
+		w->outage.action = find_downtime_action(
+			c->f, find_last_node_away(c, p->from_ns));
 	if (!m || !state_is_obstacle(m->state))
 		return;
 	if (w->why.reason == REASON_REPLICA_RETURNING && m->action < 0)

@@ -39,7 +39,8 @@ static struct message outage_explanation(const struct findings *f,
 	struct message m = sentence_reason(w->why.reason);
 	struct message errors = sentence_errors(w->errors, w->other_errors);
 
-	message_append(&m, "\n", sentence_cause(f, w));
+	if (w->outage.action >= 0 || w->why.reason == REASON_UNKNOWN)
+		message_append(&m, "\n", sentence_cause(f, w));
 	if (errors.en && sum->n == 1)
 		message_append(&m, "; ", errors);
 	if (w->why.n_evidence && !(before && windows_share_reason(w, before)))
