@@ -17,6 +17,7 @@ static const struct recorded_row {
 	{"the application was not seen to write to a topic", "не видно, чтобы приложение писало в топики"},
 	{"no program or service of the application is known to be a running client", "среди программ и сервисов приложения не видно работающих клиентов"},
 	{"no results of a reader were found, and another kill follows", "результаты читателей не найдены, а принудительное завершение ещё будет"},
+	{"no faults were active", "действующих отказов не было"},
 	{"kchaos has not started it", "его запустил не kchaos"},
 	{"it has a network_mode", "у него задан network_mode"},
 	{"it has a writable mount", "у него есть том или каталог, открытый для записи"},

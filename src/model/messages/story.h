@@ -16,6 +16,7 @@
 	  "{0}, но её реплики уже были на месте") \
 	X(KILL_UNNEEDED, "no node was left to kill", "работающих узлов для завершения не осталось") \
 	X(LED_NAMED, "leader of {0}", "лидер {0}") \
+	X(FAULTS_REVERTED, "reverted: {0}", "отменено: {0}") \
 	X(UNDONE_AT, "reverted at {0}", "отменено на отметке {0}") \
 	X(DOWN_FROM, "down from {0}", "не работает с {0}") \
 	X(WAS_COORDINATOR, "coordinator of {0}", "координатор {0}") \

@@ -79,13 +79,36 @@ static struct message story_action_sentence(const struct findings *f,
 	return did;
 }
 
+/* The faults that ended with `heal`. None: it has ended only others, or has not finished. */
+static struct message story_reverted(const struct findings *f,
+				     const struct action_finding *heal)
+{
+	struct message all = MESSAGE_NONE;
+	size_t n = 0;
+
+	if (heal->proof && str_starts(heal->proof, "no faults"))
+		return message_recorded(heal->proof);
+	for (const struct action_finding *a = f->actions; a < f->actions + f->n_actions;
+	     a++)
+		if (a->is_fault && !a->failed &&
+		    a->in_effect.to_ns >= heal->requested_ns &&
+		    a->in_effect.to_ns <= heal->done_ns && n++ < NAMES_SHOWN)
+			message_append(&all, "; ", sentence_action(f, a));
+	if (n > NAMES_SHOWN)
+		all = MESSAGE(STORY_MORE, all, n - NAMES_SHOWN);
+	return n ? MESSAGE(FAULTS_REVERTED, all) : all;
+}
+
 struct message sentence_action_done(const struct findings *f,
 				    const struct action_finding *a)
 {
 	bool was_unneeded = a->effective_ns != NEVER &&
 			    action_was_unneeded(a->kind, &a->nodes);
-	struct message did;
+	struct message did = a->traits & ACTION_REVERTS_ALL ? story_reverted(f, a)
+							    : MESSAGE_NONE;
 
+	if (did.en)
+		return did;
 	if (was_unneeded && a->traits & ACTION_KILLS)
 		return MESSAGE_PLAIN(KILL_UNNEEDED);
 	did = story_action_sentence(f, a, story_action_plan(f, a));
@@ -359,11 +382,12 @@ static struct message story_client_proof(const char *proof)
 	return m;
 }
 
-/* When the action ended the node's time as a stopped one. `heal` names no nodes, so it is told once, at its end. */
+/* When the action ended the node's time as a stopped one. `heal` is told once, at its end. */
 static int64_t story_start_ns(const struct findings *f, const struct action_finding *a,
 			      int32_t id)
 {
-	for (size_t i = 0; i < f->n_node_spans; i++) {
+	for (size_t i = 0; !(a->traits & ACTION_REVERTS_ALL) && i < f->n_node_spans;
+	     i++) {
 		const struct node_span *s = &f->node_spans[i];
 
 		if (s->state == NODE_STOPPED && s->to_ns > a->requested_ns &&
