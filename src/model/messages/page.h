@@ -24,6 +24,8 @@
 	X(PAGE_ELECTIONS, "changes of the active controller", "смен активного контроллера") \
 	X(FIGURE_NOT_RECORDED, "not recorded", "нет данных") \
 	X(FIGURE_CUT_OFF, "the run was cut off", "прогон был прерван") \
+	X(FIGURE_EXPECTED, "expected: {0}", "ожидалось: {0}") \
+	X(FIGURE_OBSERVED, "observed: {0}", "наблюдалось: {0}") \
 	X(FIGURE_NOT_MET, "not met", "не выполнено") \
 	X(FIGURE_DUPLICATED, "records of {0} duplicated", "дубликатов среди записей {0}") \
 	X(FIGURE_PARTITIONS, "{0} {0:partition|partitions} of {1} {2}", "{0} {0:партиция|партиции|партиций} ({1}) {2}") \
@@ -38,6 +40,7 @@
 	X(PAGE_PICTURE, "The cluster at the selected time", "Кластер в выбранный момент") \
 	X(PAGE_PLAY, "Play", "Пуск") \
 	X(PAGE_PAUSE, "Pause", "Пауза") \
+	X(PAGE_SAVE, "Save", "Сохранить") \
 	X(PAGE_FRAMES_LEFT_OUT, "The picture leaves out short states.", "Короткие состояния на схеме пропущены.") \
 	X(PAGE_ZOOM_IN, "Zoom in", "Приблизить") \
 	X(PAGE_ZOOM_OUT, "Zoom out", "Отдалить") \

@@ -30,13 +30,12 @@ static bool figure_is_headline(const struct figure *x)
 	return x->kind != FIGURE_DUPLICATED || x->value > 0;
 }
 
-/* None: the verdict has said why it was not recorded, or the findings have the sentence of this failure. */
+/* None: the verdict has said why it was not recorded. */
 static struct message figure_note(const struct verdicts *v, const struct figure *x)
 {
 	struct message note;
 
-	if (x->kind == FIGURE_FAILURE ||
-	    (x->state == FIGURE_NOT_RECORDED && summary_states(v, x->whose.en)))
+	if (x->state == FIGURE_NOT_RECORDED && summary_states(v, x->whose.en))
 		return MESSAGE_NONE;
 	note = x->whose;
 	if (x->window)
@@ -63,6 +62,16 @@ struct sentences story_figures(const struct verdicts *v)
 	return all;
 }
 
+/* Its name is the expectation, which must not read as what was found. */
+static void key_figure_add_failure(const struct report *r, const struct figure *x)
+{
+	key_figure_add(r, MESSAGE(FIGURE_EXPECTED, x->what),
+		       x->text.id == MSG_FIGURE_NOT_MET
+			       ? x->text
+			       : MESSAGE(FIGURE_OBSERVED, x->text),
+		       MESSAGE_NONE, STYLE_BAD);
+}
+
 static void key_figures_add_summary(const struct report *r)
 {
 	size_t failures = 0;
@@ -70,8 +79,9 @@ static void key_figures_add_summary(const struct report *r)
 	for (size_t i = 0; i < r->v->summary.n_figures; i++) {
 		const struct figure *x = &r->v->summary.figures[i];
 
-		if (x->kind == FIGURE_FAILURE ? failures++ < FAILURES_SHOWN
-					      : figure_is_headline(x))
+		if (x->kind == FIGURE_FAILURE && failures++ < FAILURES_SHOWN)
+			key_figure_add_failure(r, x);
+		if (x->kind != FIGURE_FAILURE && figure_is_headline(x))
 			key_figure_add(r, x->what, x->text, figure_note(r->v, x),
 				       x->failure ? STYLE_BAD : STYLE_NONE);
 	}
