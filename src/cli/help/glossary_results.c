@@ -77,7 +77,7 @@ const struct glossary_row result_concepts[] = {
 	 "one had"},
 	{"all out", "wholly unavailable",
 	 "the time in which all partitions of a workload had an outage"},
-	{"some brokers silent", NULL,
+	{"some brokers not responding", "some brokers silent",
 	 "one broker did not answer requests while another did, so a client that knows several "
 	 "kept working"},
 	{"idle", NULL,

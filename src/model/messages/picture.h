@@ -21,7 +21,7 @@
 	X(PICTURE_VOTER, "controller", "контроллер") \
 	X(PICTURE_ACTIVE, "active", "активный") \
 	X(PICTURE_HIT, "under fault", "под отказом") \
-	X(PICTURE_SILENT, "no response", "не отвечает") \
+	X(PICTURE_SILENT, "not responding", "не отвечает") \
 	X(PICTURE_PAUSED, "paused", "на паузе") \
 	X(PICTURE_KILLED, "killed", "убит") \
 	X(PICTURE_PARTITIONS, "Partitions", "Партиции") \
@@ -33,6 +33,7 @@
 	X(PICTURE_WRITING, "Writing: {0}", "Запись: {0}") \
 	X(PICTURE_READING, "Reading: {0}", "Чтение: {0}") \
 	X(PICTURE_PROGRAM, "Program: {0}", "Программа: {0}") \
+	X(PICTURE_BY_THE_END, "By the end: {0}", "В итоге: {0}") \
 	X(PICTURE_WHOLE_CLUSTER, "Whole cluster", "Весь кластер") \
 	X(PICTURE_OUR_CLIENTS, "kchaos' clients", "клиенты kchaos") \
 	X(PICTURE_MORE, "worst of {0} more", "худшее из ещё {0}") \

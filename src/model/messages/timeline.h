@@ -34,7 +34,7 @@
 	X(STATE_SERVED, "available", "доступно") \
 	X(STATE_UNSCHEDULED, "sent as fast as possible, without a schedule", "с максимальной скоростью, без расписания") \
 	X(STATE_LATE, "late", "с опозданием") \
-	X(STATE_BROKER_SILENT, "some brokers silent", "часть брокеров не отвечает") \
+	X(STATE_BROKER_SILENT, "some brokers not responding", "часть брокеров не отвечает") \
 	X(STATE_PARTLY, "partly unavailable", "частично недоступно") \
 	X(STATE_UNAVAILABLE, "unavailable", "недоступно") \
 	X(STATE_NOT_MEASURED, "not measured", "не измеряется") \
@@ -56,6 +56,10 @@
 	X(STATE_STALE, "last known state, no broker responds", "последние данные, брокеры не отвечают") \
 	X(STATE_OUTDATED, "last known state, the responding brokers have an older one", "последние данные, у отвечающих брокеров они старее") \
 	X(STATE_FROZEN, "last known state, no controller", "последние данные, контроллера нет") \
+	X(STATE_RECORDS_LOST, "records lost", "записи потеряны") \
+	X(STATE_RECORDS_SKIPPED, "records skipped", "записи пропущены") \
+	X(STATE_AFFECTED, "affected", "есть ущерб") \
+	X(STATE_UNTIMED, "{0} (time not recorded)", "{0} (время не записано)") \
 	X(STATE_GAP, "gap", "пропуск") \
 	X(STATE_NOT_OBSERVED, "not observed", "нет данных")
 /* clang-format on */

@@ -403,8 +403,15 @@ struct isr_count view_isr(const struct view *v, const char *topic)
 	for (size_t i = 0; n && i < n->partitions.len; i++) {
 		const struct partition_view *p = n->partitions.at[i];
 
-		if (!topic || strcmp(topic, p->topic) == 0)
-			isr_count_add(&c, p);
+		if (topic && strcmp(topic, p->topic) != 0)
+			continue;
+		isr_count_add(&c, p);
+		for (size_t k = 0; k < p->isr.len; k++) {
+			const struct node_view *member = view_node(v, p->isr.id[k]);
+
+			c.down += member && (member->process == PROCESS_EXITED ||
+					     member->process == PROCESS_PAUSED);
+		}
 	}
 	return c;
 }

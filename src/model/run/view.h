@@ -122,6 +122,7 @@ int view_topic_partitions(const struct view *v, const char *topic);
 
 struct isr_count {
 	size_t in_sync; /* in-sync replicas of all partitions */
+	size_t down;    /* those of them whose broker is down, unknown to Kafka */
 	size_t replicas;
 	size_t leaderless;
 	size_t under_replicated; /* partitions with ISR smaller than replicas */

@@ -19,11 +19,11 @@ from agreement_phases import IDLE, OUT, compare_phases
 from agreement_summary import check_failed_capture, check_series, compare_summary
 
 # The states of a workload as the page names them, from good to bad, with their signs.
-SIGNS = {"idle": "·", "nothing to read": "·", "available": "█", "late": "▓", "some brokers silent": "▄",
+SIGNS = {"idle": "·", "nothing to read": "·", "available": "█", "late": "▓", "some brokers not responding": "▄",
          "partly unavailable": "▒", "unavailable": "░", "not measured": "?",
          # of a topic or group of the user's application
          "working": "█", "stalled": "░", "not observed": "?"}
-EVENTS = ("nothing to read", "some brokers silent", "partly unavailable", "unavailable")
+EVENTS = ("nothing to read", "some brokers not responding", "partly unavailable", "unavailable")
 ROW = "[" + "".join(set(SIGNS.values())) + "]+"
 ROUNDING = 0.001  # of the page's seconds
 

@@ -85,7 +85,7 @@ def compare_phases(screen: str, page: str, writeup: str, results: dict[str, Any]
             yield f"{name} in phase {i + 1}: a report lacks it"
             continue
         state, written = on_page[i][name], in_writeup[i].get(name, "available")
-        written = written.replace("answered by only some brokers", "some brokers silent")
+        written = written.replace("answered by only some brokers", "some brokers not responding")
         seen.append(state)
         problems = [*check_results(case, state)]
         if row and column:

@@ -104,9 +104,10 @@ def check_holding(group, node, state, partitions):
 def check_partitions(tiles, nodes, described):
     topics = {t["name"]: t["partitions"] for t in described["topics"]}
     every = [p for partitions in topics.values() for p in partitions]
-    for tile, want in (("online", f"{sum(p['leader'] >= 0 for p in every)} of {len(every)}"),
-                       ("in-sync", f"{sum(len(p['isr']) for p in every)} of {sum(len(p['replicas']) for p in every)}"),
-                       ("under-replicated", str(sum(len(p["isr"]) < len(p["replicas"]) for p in every)))):
+    down = {-1} | {i for i, node in nodes.items() if node.get("data-state") not in ("up", "hit", "unknown")}
+    for tile, want in (("online", f"{sum(p['leader'] not in down for p in every)} of {len(every)}"),
+                       ("in-sync", f"{sum(len(set(p['isr']) - down) for p in every)} of {sum(len(p['replicas']) for p in every)}"),
+                       ("under-replicated", str(sum(len(set(p["isr"]) - down) < len(p["replicas"]) for p in every)))):
         if tiles[tile][1] != (want if every else "–"):
             yield f"{tile}: {tiles[tile][1]}, not {want}"
     for i, node in nodes.items():

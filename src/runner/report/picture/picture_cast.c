@@ -175,6 +175,27 @@ static void cast_add_yours(struct picture_cast *c, const struct findings *f)
 				 timeline_row_make(f, ROW_YOURS, rows), 0);
 }
 
+/* No state of the cluster shows a loss, so all pictures of the run name it. */
+static void cast_add_damaged(struct witnesses *to, const struct findings *f)
+{
+	for (size_t i = 0; i < timeline_rows_count(f, ROW_DAMAGED); i++)
+		cast_add_witness(to, timeline_row_make(f, ROW_DAMAGED, i), 0);
+	for (struct subject s = {0}; subject_next(f, &s);) {
+		struct timeline_row row = {.kind = ROW_DAMAGED};
+
+		if (s.source == SOURCE_NONE || !s.tally.lost)
+			continue;
+		row.what = subject_name(f, &s);
+		*GROW(row.bars, row.len) = (struct row_bar){
+			.from_ns = f->begin_ns,
+			.to_ns = f->end_ns,
+			.look = LOOK_DOWN,
+			.state = s.source == SOURCE_IDS ? MSG_PAGE_REQUESTS_LOST
+							: MSG_STATE_RECORDS_LOST};
+		cast_add_witness(to, row, 0);
+	}
+}
+
 static void cast_add_ours(struct witnesses *to, const struct findings *f,
 			  enum operation operation)
 {
@@ -220,6 +241,7 @@ void cast_of_run(struct picture_cast *c, const struct findings *f)
 	for (size_t i = 0; i < run->n_snapshots; i++)
 		picture_add_described(&partitions, &run->snapshots[i]);
 	cast_choose_topics(c, &partitions, f);
+	cast_add_damaged(&c->duties[DUTY_DAMAGED], f);
 	cast_add_yours(c, f);
 	cast_add_ours(&c->duties[DUTY_WRITING], f, OPERATION_PRODUCE);
 	cast_add_ours(&c->duties[DUTY_READING], f, OPERATION_CONSUME);

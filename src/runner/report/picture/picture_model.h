@@ -34,7 +34,14 @@ struct shelf {
 	size_t topics, partitions;
 };
 
-enum duty { DUTY_WRITING, DUTY_READING, DUTY_PROGRAMS, DUTY_WHOLE_CLUSTER, DUTIES };
+enum duty {
+	DUTY_DAMAGED,
+	DUTY_WRITING,
+	DUTY_READING,
+	DUTY_PROGRAMS,
+	DUTY_WHOLE_CLUSTER,
+	DUTIES
+};
 
 /* The timeline's row of a topic, group, program or workload. */
 struct witness {
@@ -127,7 +134,7 @@ struct scene {
 	size_t voters;
 	size_t voters_up, voters_unknown;
 
-	/* Of all topics, as Kafka reports them. 0: it has reported none. */
+	/* Of all topics that Kafka reports; 0: none. A node that is down neither leads nor is in sync, whatever Kafka lists. */
 	size_t partitions;
 	struct isr_count isr;
 	/* Why that is only the last known state. MSG_COUNT: it is current. */

@@ -80,6 +80,27 @@ static void scene_add_replicas(struct scene *s, const struct picture_cast *c,
 	}
 }
 
+static bool scene_has_down(const struct scene *s, const struct picture_cast *c,
+			   int32_t id)
+{
+	const struct scene_node *n = scene_node_by_id(s, c, id);
+
+	return n && node_look_is_down(n->look);
+}
+
+static void scene_count_partition(struct scene *s, const struct picture_cast *c,
+				  const struct partition_view *p)
+{
+	size_t in_sync = 0;
+
+	for (size_t i = 0; i < p->isr.len; i++)
+		in_sync += !scene_has_down(s, c, p->isr.id[i]);
+	s->isr.in_sync += in_sync;
+	s->isr.replicas += p->replicas.len;
+	s->isr.leaderless += p->leader < 0 || scene_has_down(s, c, p->leader);
+	s->isr.under_replicated += in_sync < p->replicas.len;
+}
+
 /* After the nodes and the quorum. */
 static void scene_add_partitions(struct scene *s, const struct picture_cast *c,
 				 const struct partition_views *all)
@@ -90,7 +111,7 @@ static void scene_add_partitions(struct scene *s, const struct picture_cast *c,
 		s->staleness = MSG_COUNT;
 	s->partitions = all->len;
 	for (size_t i = 0; i < all->len; i++) {
-		isr_count_add(&s->isr, all->at[i]);
+		scene_count_partition(s, c, all->at[i]);
 		scene_add_replicas(s, c, all->at[i]);
 	}
 }

@@ -64,7 +64,7 @@ static struct tile tile_of_metadata(const struct scene *s, struct tile t)
 {
 	if (!s->partitions)
 		t.value = message_text("–");
-	if (!s->partitions || s->staleness != MSG_COUNT)
+	if (!s->partitions || (s->staleness != MSG_COUNT && strcmp(t.look, "plain") == 0))
 		t.look = "stale";
 	return t;
 }
@@ -158,14 +158,13 @@ static const char *chip_look(enum bar_look look)
 
 static enum msg_id chip_state(struct legend_key k)
 {
-	if (k.look == LOOK_FINE)
-		return MSG_STATE_WORKING;
 	return k.state == MSG_STATE_UNSCHEDULED ? MSG_PICTURE_FLAT_OUT : k.state;
 }
 
 static struct message chip_caption(const struct witnesses *w, enum duty duty, size_t chip)
 {
-	static const enum msg_id names[DUTIES] = {[DUTY_WRITING] = MSG_PICTURE_WRITING,
+	static const enum msg_id names[DUTIES] = {[DUTY_DAMAGED] = MSG_PICTURE_BY_THE_END,
+						  [DUTY_WRITING] = MSG_PICTURE_WRITING,
 						  [DUTY_READING] = MSG_PICTURE_READING,
 						  [DUTY_PROGRAMS] = MSG_PICTURE_PROGRAM};
 	const struct timeline_row *row = &w->at[chip].row;
@@ -176,6 +175,8 @@ static struct message chip_caption(const struct witnesses *w, enum duty duty, si
 		return MESSAGE_OF(names[duty], MESSAGE_PLAIN(PICTURE_OUR_CLIENTS));
 	if (chip + 1 == PICTURE_CHIPS && w->len > PICTURE_CHIPS)
 		return MESSAGE_OF(names[duty], MESSAGE(PICTURE_MORE, w->len - chip));
+	if (!row->name)
+		return MESSAGE_OF(names[duty], row->what);
 	return duty == DUTY_PROGRAMS
 		       ? MESSAGE_OF(names[duty], row->name)
 		       : MESSAGE_OF(names[duty],
@@ -184,8 +185,8 @@ static struct message chip_caption(const struct witnesses *w, enum duty duty, si
 
 void draw_duty(struct drawing *d, enum duty duty)
 {
-	static const char *const keys[DUTIES] = {"writing", "reading", "program",
-						 "whole-cluster"};
+	static const char *const keys[DUTIES] = {"damaged", "writing", "reading",
+						 "program", "whole-cluster"};
 	const struct witnesses *w = &d->cast->duties[duty];
 
 	for (size_t i = 0; i < cast_chips(w); i++) {

@@ -379,11 +379,15 @@ size_t timeline_rows_count(const struct findings *f, enum row_kind kind)
 {
 	const struct run_header *h = &f->run->header;
 
-	return kind == ROW_NODE       ? h->topology.len
-	       : kind == ROW_ISR      ? h->plan.n_topics
-	       : kind == ROW_YOURS    ? watch_rows_count(f)
-	       : kind == ROW_WORKLOAD ? h->plan.n_workloads
-				      : 1;
+	if (kind == ROW_NODE)
+		return h->topology.len;
+	if (kind == ROW_ISR)
+		return h->plan.n_topics;
+	if (kind == ROW_YOURS)
+		return watch_rows_count(f);
+	if (kind == ROW_DAMAGED)
+		return damaged_rows_count(f);
+	return kind == ROW_WORKLOAD ? h->plan.n_workloads : 1;
 }
 
 struct timeline_row timeline_row_make(const struct findings *f, enum row_kind kind,
@@ -400,6 +404,7 @@ struct timeline_row timeline_row_make(const struct findings *f, enum row_kind ki
 		[ROW_ISR] = row_of_isr,
 		[ROW_WORKLOAD] = row_of_workload,
 		[ROW_YOURS] = row_of_yours,
+		[ROW_DAMAGED] = row_of_damaged,
 	};
 	struct timeline_row r = {.kind = kind};
 

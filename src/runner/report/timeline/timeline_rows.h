@@ -27,6 +27,8 @@ enum row_kind {
 	ROW_WORKLOAD,
 	/* A program, group or topic of the user (watch_story.h). */
 	ROW_YOURS,
+	/* A topic or group of the user that was found damaged after the run. Its one bar spans the run. */
+	ROW_DAMAGED,
 };
 
 /* Each format has a table of these. Those of a workload are in the order from good to bad. */

@@ -6,6 +6,7 @@
 #include "runner/analyse/cluster/ailments.h"
 #include "runner/analyse/programs/programs.h"
 #include "runner/analyse/subjects/application.h"
+#include "runner/analyse/subjects/data_entries.h"
 #include "runner/report/sections/watch_story.h"
 
 /* Fills `s` up to the end of its last errors, and returns that. */
@@ -189,4 +190,42 @@ void row_of_yours(struct timeline_row *r, const struct findings *f, size_t index
 		from_ns = s->to_earliest_ns;
 	}
 	row_add_moving(r, f, w, (struct span){from_ns, f->end_ns});
+}
+
+/* ---- what was found damaged after the run ---- */
+
+static bool entry_has_row(const struct findings *f, const struct data_entry *x)
+{
+	return (x->topic || x->group) && entry_weight_in(f, x->kind) == ENTRY_DAMAGE;
+}
+
+size_t damaged_rows_count(const struct findings *f)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; f->user_data && i < f->user_data->len; i++)
+		n += entry_has_row(f, &f->user_data->entries[i]);
+	return n;
+}
+
+void row_of_damaged(struct timeline_row *r, const struct findings *f, size_t index)
+{
+	const struct data_entry *x = f->user_data->entries;
+	struct row_bar *b = GROW(r->bars, r->len);
+
+	while (!entry_has_row(f, x) || index-- > 0)
+		x++;
+	r->what = x->group ? MESSAGE_PLAIN(LANE_GROUP) : MESSAGE_PLAIN(LANE_TOPIC);
+	r->name = watched_shown_name(x->group ? x->group : x->topic);
+	*b = (struct row_bar){.from_ns = f->begin_ns,
+			      .to_ns = f->end_ns,
+			      .look = LOOK_DOWN,
+			      .rank = LOOK_DOWN,
+			      .value = -1,
+			      .state = MSG_STATE_AFFECTED,
+			      .text = MESSAGE(STATE_UNTIMED, entry_sentence(x))};
+	if (entry_kind_anomaly(x->kind) == ANOMALY_LOST)
+		b->state = MSG_STATE_RECORDS_LOST;
+	if (entry_kind_anomaly(x->kind) == ANOMALY_SKIPPED)
+		b->state = MSG_STATE_RECORDS_SKIPPED;
 }

@@ -10,4 +10,7 @@ void row_add_state(struct timeline_row *r, const struct findings *f, struct span
 
 void row_of_yours(struct timeline_row *r, const struct findings *f, size_t index);
 
+[[nodiscard]] size_t damaged_rows_count(const struct findings *f);
+void row_of_damaged(struct timeline_row *r, const struct findings *f, size_t index);
+
 #endif
