@@ -151,22 +151,62 @@ static int64_t chart_bucket_value(const struct rate *r, enum chart_value value)
 	return 0;
 }
 
-/* Records per second of the buckets that are one point, or the latency in ms of its only bucket. */
-static double chart_point_value(const struct page *p, const struct chart_series *s,
-				const struct chart_line *l, size_t i)
+/* Records of the buckets that are one point, or the latency of its only bucket. */
+static int64_t chart_point_sum(const struct page *p, const struct chart_series *s,
+			       const struct chart_line *l, size_t i)
 {
-	size_t from = i * s->joined, to = from + s->joined;
 	int64_t sum = 0;
 
-	if (to > p->f->n_buckets)
-		to = p->f->n_buckets;
-	for (size_t k = from; k < to; k++)
+	for (size_t k = i * s->joined; k < (i + 1) * s->joined && k < p->f->n_buckets;
+	     k++)
 		sum += chart_bucket_value(&s->rates[k], l->value);
-	if (l->value < CHART_P50)
-		return (double)sum / chart_point_seconds(p, s, i);
-	if (sum >= 0)
-		return (double)sum / (double)NS_PER_MS;
-	return s->rates[from].due ? UNANSWERED : UNASKED;
+	return sum;
+}
+
+/*
+ * 10/s gives buckets of 0.25 s two and three records in turn. So points have one rate for as long as it is wrong by less
+ * than one record at each of them. A point without records stands alone. Returns the next point.
+ */
+static size_t chart_fill_rate(const struct page *p, const struct chart_series *s,
+			      const struct chart_line *l, size_t first, double *values)
+{
+	constexpr double slack = 0.999;
+	double records = 0, seconds = 0, rate = 0, low = 0, high = HUGE_VAL;
+	size_t end = first;
+
+	for (; end < s->len; end++) {
+		int64_t n = chart_point_sum(p, s, l, end);
+
+		records += (double)n;
+		seconds += chart_point_seconds(p, s, end);
+		if (n == 0 || records < low * seconds || records > high * seconds)
+			break;
+		rate = records / seconds;
+		low = fmax(low, (records - slack) / seconds);
+		high = fmin(high, (records + slack) / seconds);
+	}
+	for (size_t i = first; i < end; i++)
+		values[i] = rate;
+	return end > first ? end : first + 1;
+}
+
+/* For each point records per second, or a latency in ms. Caller frees. */
+[[nodiscard]] static double *chart_line_values(const struct page *p,
+					       const struct chart_series *s,
+					       const struct chart_line *l)
+{
+	double *values = xcalloc(s->len + 1, sizeof(*values));
+
+	for (size_t i = 0; l->value < CHART_P50 && i < s->len;)
+		i = chart_fill_rate(p, s, l, i, values);
+	for (size_t i = 0; l->value >= CHART_P50 && i < s->len; i++) {
+		int64_t ns = chart_point_sum(p, s, l, i);
+
+		values[i] = (double)ns / (double)NS_PER_MS;
+		if (ns < 0)
+			values[i] = s->rates[i].due ? UNANSWERED : UNASKED;
+	}
+	return values;
 }
 
 /* A round value a little above. */
@@ -187,15 +227,15 @@ static struct scale scale_of(const struct page *p, const struct chart_series *s,
 {
 	double low = HUGE_VAL, high = 0;
 
-	for (size_t k = 0; k < c->n_lines; k++)
-		for (size_t i = 0; i < s->len; i++) {
-			double v = chart_point_value(p, s, &c->lines[k], i);
+	for (size_t k = 0; k < c->n_lines; k++) {
+		double *values = chart_line_values(p, s, &c->lines[k]);
 
-			if (v > high)
-				high = v;
-			if (v > 0 && v < low)
-				low = v;
+		for (size_t i = 0; i < s->len; i++) {
+			high = fmax(high, values[i]);
+			low = values[i] > 0 ? fmin(low, values[i]) : low;
 		}
+		free(values);
+	}
 	if (!c->log)
 		return (struct scale){0, round_up(high), false};
 	if (high <= 0)
@@ -219,6 +259,7 @@ static double chart_scale_y(const struct scale *s, double v)
 static void chart_write_path(const struct page *p, const struct chart_series *r,
 			     const struct chart_line *l, const struct scale *s)
 {
+	double *values = chart_line_values(p, r, l);
 	bool drawing = l->area;
 	size_t unasked = 0; /* buckets in a row */
 
@@ -226,7 +267,7 @@ static void chart_write_path(const struct page *p, const struct chart_series *r,
 	if (l->area)
 		html_write(p, "M0 %d", HEIGHT);
 	for (size_t i = 0; i < r->len; i++) {
-		double v = chart_point_value(p, r, l, i), x = r->bucket_s * (double)i;
+		double v = values[i], x = r->bucket_s * (double)i;
 
 		unasked = v <= UNASKED ? unasked + 1 : 0;
 		if (unasked > HELD)
@@ -246,6 +287,7 @@ static void chart_write_path(const struct page *p, const struct chart_series *r,
 	if (l->area)
 		html_write(p, "V%dZ", HEIGHT);
 	html_write(p, "\"/>");
+	free(values);
 }
 
 static const char *chart_line_name(const struct page *p, const struct chart_line *l)
@@ -329,6 +371,8 @@ static void chart_write_json(const struct page *p, size_t workload, const struct
 	html_write(p, "{\"id\":\"r%zu-c%zu-%s\",\"step\":%.6g,\"lines\":[", p->number,
 		   workload, c->kind, s.bucket_s);
 	for (size_t k = 0; k < c->n_lines; k++) {
+		double *values = chart_line_values(p, &s, &c->lines[k]);
+
 		html_write(p,
 			   "%s{\"class\":\"%s\",\"rare\":%s,\"name\":\"%s\",\"values\":[",
 			   k ? "," : "", c->lines[k].class,
@@ -336,9 +380,9 @@ static void chart_write_json(const struct page *p, size_t workload, const struct
 			   chart_line_name(p, &c->lines[k]));
 		for (size_t i = 0; i < s.len; i++) {
 			html_write(p, i ? "," : "");
-			chart_write_json_number(
-				p, chart_point_value(p, &s, &c->lines[k], i));
+			chart_write_json_number(p, values[i]);
 		}
+		free(values);
 		html_write(p, "]}");
 	}
 	html_write(p, "]}");

@@ -2,11 +2,11 @@
 #include "runner/report/sections/cluster_story.h"
 #include "runner/report/sections/outage_story.h"
 #include "runner/report/sections/workload_story.h"
+#include "runner/report/timeline/timeline_rows.h"
 
 #include "base/format.h"
 #include "base/mem.h"
 #include "model/kafka/kafka_error.h"
-#include "model/messages/labels.h"
 
 #include <inttypes.h>
 
@@ -121,7 +121,9 @@ static void evidence_write_cause(const struct page *p, const struct window *w)
 {
 	struct message cause = sentence_cause(p->f, w);
 
-	html_write(p, "<dt>%s</dt><dd>%s</dd>\n", W(p, CAUSE), page_message(p, &cause));
+	if (w->outage.action >= 0)
+		html_write(p, "<dt>%s</dt><dd>%s</dd>\n", W(p, CAUSE),
+			   page_message(p, &cause));
 }
 
 /* The reasons' shares of the window, as bars and in figures. */
@@ -169,23 +171,17 @@ static void evidence_write_controllers(const struct page *p, const struct window
 		   m.en ? page_message(p, &m) : page_phrase(p, MSG_STATE_NOT_OBSERVED));
 }
 
-static void evidence_write_nodes(const struct page *p, const struct window *w)
+/* In the words of the timeline. */
+static void evidence_write_node(const struct page *p, const struct window *w, size_t node)
 {
-	const struct topology *t = &p->f->run->header.topology;
+	struct timeline_row r = timeline_row_make(p->f, ROW_NODE, node);
 
-	for (size_t i = 0; i < p->f->n_node_spans; i++) {
-		const struct node_span *s = &p->f->node_spans[i];
-
-		if (s->state == NODE_UP ||
-		    (s->state == NODE_UNRESPONSIVE && !p->f->observed) ||
-		    !window_overlaps(s->from_ns, s->to_ns, w))
-			continue;
-		html_write(p, "<br>%s: %s %s .. %s", t->nodes[s->node].name,
-			   label_in(node_state_name(s->state), p->t->lang),
-			   WHEN(p, s->from_ns), WHEN(p, s->to_ns));
-		if (s->by)
-			html_write(p, " (%s)", s->by);
-	}
+	for (const struct row_bar *b = r.bars; b < r.bars + r.len; b++)
+		if (b->look != LOOK_FINE && b->look != LOOK_UNKNOWN &&
+		    window_overlaps(b->from_ns, b->to_ns, w))
+			html_write(p, "<br>%s .. %s %s %s", WHEN(p, b->from_ns),
+				   WHEN(p, b->to_ns), r.name, page_message(p, &b->text));
+	timeline_row_release(&r);
 }
 
 static void evidence_write_isr(const struct page *p, const struct window *w)
@@ -211,11 +207,35 @@ static void evidence_write_isr(const struct page *p, const struct window *w)
 
 /* ---- all of it ---- */
 
+/* A shorter outage is a pause: its parts are smaller than the errors of their times. */
+static bool window_has_parts(const struct window *w)
+{
+	return outage_length_ns(&w->outage) >= NS_PER_S;
+}
+
+/* "no quorum → no leader": a bar may lie in any of these stages. */
+static struct message evidence_stages(const struct window *w)
+{
+	struct message all = MESSAGE_NONE;
+
+	for (const struct outage_stage *s = w->why.stages;
+	     s < w->why.stages + w->why.n_stages; s++)
+		if (s == window_main_stage(w))
+			message_append(&all, " → ", sentence_main_reason(w));
+		else if (s->ns >= NS_PER_S)
+			message_append(&all, " → ",
+				       s->is_election ? MESSAGE_PLAIN(STAGE_ELECTION)
+						      : sentence_reason(s->reason));
+	return all.en ? all : sentence_main_reason(w);
+}
+
 /* The evidence for its longest outage, folded. */
 static void outage_group_write(const struct page *p, const struct outage_group *x)
 {
 	const struct window *w = x->windows[0];
-	struct message why = sentence_outage_causes(p->f, x, w);
+	struct message stages = evidence_stages(w);
+	struct message why = window_has_parts(w) ? sentence_outage_causes(p->f, x, w)
+						 : stages;
 	char *name = page_workload(p, w->workload);
 
 	html_write(
@@ -225,8 +245,8 @@ static void outage_group_write(const struct page *p, const struct outage_group *
 		name,
 		w->unstarted ? W(p, BEFORE_BEGIN) : WHEN(p, outage_start_ns(&w->outage)),
 		w->outage.open ? W(p, OPEN_END) : WHEN(p, outage_end_ns(&w->outage)),
-		FIGURE(p, "%s", WINDOW_LENGTH_TEXT(p->f, w)),
-		reason_name_in(w->why.reason, p->t->lang), OUTAGE_GROUP_ANCHOR(p, x));
+		FIGURE(p, "%s", WINDOW_LENGTH_TEXT(p->f, w)), page_message(p, &stages),
+		OUTAGE_GROUP_ANCHOR(p, x));
 	html_write_time(p, span_within(outage_span(&w->outage),
 				       (struct span){p->f->begin_ns, p->f->end_ns}));
 	html_write(p, "><p class=\"reason\">");
@@ -236,13 +256,16 @@ static void outage_group_write(const struct page *p, const struct outage_group *
 	evidence_write_cause(p, w);
 	evidence_write_affected(p, x);
 	evidence_write_errors(p, w);
-	evidence_write_reasons(p, w);
-	evidence_write_observed(p, w);
+	if (window_has_parts(w)) {
+		evidence_write_reasons(p, w);
+		evidence_write_observed(p, w);
+	}
 	evidence_write_bounds(p, w);
 	html_write(p, "<dt>%s</dt><dd>", W(p, CLUSTER_THEN));
 	evidence_write_controllers(p, w);
 	evidence_write_isr(p, w);
-	evidence_write_nodes(p, w);
+	for (size_t i = 0; i < timeline_rows_count(p->f, ROW_NODE); i++)
+		evidence_write_node(p, w, i);
 	html_write(p, "</dd>\n</dl>\n</div></details>\n");
 }
 

@@ -8,36 +8,46 @@
 
 #include <inttypes.h>
 
-/* A bar leads to the evidence for the longest group of outages that it overlaps. */
+/* The time that both share, as a part of the time that either takes. */
+static double spans_likeness(struct span a, struct span b)
+{
+	int64_t shared_ns = span_ns(span_within(a, b));
+
+	return shared_ns
+		       ? (double)shared_ns / (double)(span_ns(a) + span_ns(b) - shared_ns)
+		       : 0;
+}
+
+/* A bar leads to the evidence for the outage whose time is most like its own. */
 static void served_lanes_link_outages(const struct page *p, size_t workload,
 				      struct lane *l)
 {
 	struct outage_groups all = outage_groups_of_workload(p->f, workload);
-	const struct outage_group *shown[OUTAGE_GROUPS_SHOWN] = {0};
-	struct span spans[OUTAGE_GROUPS_SHOWN] = {0};
+	double *best = xcalloc(l->len + 1, sizeof(*best));
 
-	for (size_t i = 0; i < all.len; i++) {
-		const struct outage_group *g = &all.at[i];
+	for (const struct outage_group *g = all.at; g < all.at + all.len; g++) {
+		struct span s = outage_span(&g->windows[0]->outage);
 
-		if (g->rank >= OUTAGE_GROUPS_SHOWN)
-			continue;
-		shown[g->rank] = g;
-		spans[g->rank] = outage_span(&g->windows[0]->outage);
 		for (size_t k = 1; k < g->len; k++) {
-			struct span s = outage_span(&g->windows[k]->outage),
-				    *sum = &spans[g->rank];
+			s.from_ns = ns_min(s.from_ns,
+					   outage_span(&g->windows[k]->outage).from_ns);
+			s.to_ns = ns_max(s.to_ns,
+					 outage_span(&g->windows[k]->outage).to_ns);
+		}
+		s = span_within(s, (struct span){p->f->begin_ns, p->f->end_ns});
+		for (size_t i = 0; g->rank < OUTAGE_GROUPS_SHOWN && i < l->len; i++) {
+			struct bar *b = &l->bars[i];
+			double likeness = spans_likeness(
+				s, (struct span){b->from_ns, b->to_ns});
 
-			*sum = (struct span){ns_min(sum->from_ns, s.from_ns),
-					     ns_max(sum->to_ns, s.to_ns)};
+			if (likeness <= best[i])
+				continue;
+			best[i] = likeness;
+			free(b->anchor);
+			b->anchor = xstrdup(OUTAGE_GROUP_ANCHOR(p, g));
 		}
 	}
-	for (size_t i = 0; i < l->len; i++)
-		for (size_t k = 0;
-		     k < OUTAGE_GROUPS_SHOWN && shown[k] && !l->bars[i].anchor; k++)
-			if (spans[k].from_ns < l->bars[i].to_ns &&
-			    spans[k].to_ns > l->bars[i].from_ns)
-				l->bars[i].anchor = xstrdup(
-					OUTAGE_GROUP_ANCHOR(p, shown[k]));
+	free(best);
 	outage_groups_release(&all);
 }
 
