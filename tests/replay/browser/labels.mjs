@@ -13,8 +13,9 @@ export function faultsOfLabels() {
 			const overflow = getComputedStyle(el).overflowX;
 			if (overflow === "auto")
 				return clips;
+			const { left, right, top, bottom } = el.getBoundingClientRect();
 			if (overflow === "hidden")
-				clips.push(el.getBoundingClientRect());
+				clips.push({ left, right, top: top + el.clientTop, bottom });
 		}
 		return [...clips, { left: 0, right: document.documentElement.clientWidth, top: -Infinity, bottom: Infinity }];
 	}
@@ -31,7 +32,7 @@ export function faultsOfLabels() {
 		if (lines.length > 1 && el.matches(".figures strong") && /^[\d.,]+ \S+ ± [\d.,]+ \S+$/.test(text))
 			faults.push("wrapped: " + text);
 		for (let next = bar?.nextElementSibling; next; next = next.nextElementSibling)
-			if (lines.some((l) => shared(l, next.getBoundingClientRect()).x > SLACK))
+			if (lines.some((l) => Math.min(...Object.values(shared(l, next.getBoundingClientRect()))) > SLACK))
 				faults.push("under another bar: " + text);
 		shown.push(...lines.map((box) => ({ node, text, box })));
 	}
@@ -47,6 +48,11 @@ export function faultsOfLabels() {
 			faults.push("its short form is cut off: " + bar.title);
 		probe.remove();
 	}
+	for (const bar of document.querySelectorAll(".harm.mute:not(summary *)"))
+		faults.push("a count is blank: " + bar.title);
+	for (const bar of document.querySelectorAll(".bar.wraps"))
+		if (bar.scrollHeight > bar.clientHeight)
+			faults.push("its lines are clipped: " + bar.title);
 	shown.forEach((a, i) => shown.slice(0, i).forEach((b) => {
 		const { x, y } = shared(a.box, b.box);
 		if (a.node !== b.node && x > SLACK && y > SLACK)

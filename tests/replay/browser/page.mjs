@@ -239,8 +239,8 @@ async function withoutScript(browser, file, good) {
 }
 
 /* Wide, then narrow with everything unfolded. */
-async function labels(page, good) {
-	for (const width of [1280, 360]) {
+async function labels(page, good, widths = [1366, 360]) {
+	for (const width of widths) {
 		await page.setViewportSize({ width, height: 900 });
 		await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(done)))));
 		for (const fault of await page.evaluate(faultsOfLabels))
@@ -310,10 +310,8 @@ async function impressionOf(browser, file, name, look) {
 	return impression(png);
 }
 
-async function looks(browser, file, name, good) {
-	const page = await open(browser, file);
-	const now = { structure: await structure(page) };
-	await page.context().close();
+async function looks(browser, file, name, made, good) {
+	const now = { structure: made };
 	for (const look of ["light", "dark", "print"])
 		now[look] = await impressionOf(browser, file, name, look);
 	good(now.light.dark < 0.4 && now.print.dark < 0.4, "light or paper is dark: " + JSON.stringify(now));
@@ -444,12 +442,75 @@ async function inSight(page, good, where, hasText) {
 
 const pictured = (page, run = "#r1") => page.locator(run + " .picture [data-node]").evaluateAll((all) => all.map((n) => n.dataset.state).join());
 const playhead = (page, run = "#r1") => page.locator(run + " .playhead i").evaluate((i) => +i.style.getPropertyValue("--a"));
+const tile = (page, key) => page.locator(`.picture [data-tile="${key}"] text`).allTextContents().then((texts) => texts.join(" "));
 
 const PROOFS = {
 	"guide-first-run": {
 		async "a first run has a few hundred words unfolded"(page, good) {
 			const words = await page.evaluate(() => document.body.innerText.split(/\s+/).length);
 			good(words < 450, words + " words");
+			await (await widestOutage(page)).click();
+			const pause = await page.textContent(".slot");
+			good(/· \d+ ms/.test(pause) && !/share of the time|observations/.test(pause), "a pause has parts: " + pause);
+		},
+	},
+	"majority-outage": {
+		async "picture, panels and shares agree with the verdict"(page, good) {
+			good(await tile(page, "online") === "Partitions online 5 of 16", await tile(page, "online"));
+			good(await tile(page, "in-sync") === "Replicas in sync 16 of 48", await tile(page, "in-sync"));
+			const shares = (await page.textContent("main")).match(/99\.91\d(?= ?%)/g);
+			good(new Set(shares).size === 1, "one share is " + shares);
+			await page.locator(".served a.all").nth(1).click();
+			await inSight(page, good, ".reason", /^below min ISR/);
+			const panel = await page.textContent(".detail");
+			good(/kafka1 not responding/.test(panel) && !/no quorum|\b(silent|hit)\b/.test(panel), panel);
+		},
+		async "a phase shows its picture, which follows the time and is saved"(page, good) {
+			await page.setViewportSize({ width: 1366, height: 768 });
+			await page.locator(".phase", { hasText: "without a majority" }).click();
+			await inSight(page, good, '.scene [data-state="killed"]');
+			good(await page.locator(".slot .line").count() === 0, "the logs are not folded");
+			await page.press(".axis .track", "Home");
+			good(await page.locator('.scene [data-state="up"]').count() === 3, "the panel's picture stays behind");
+			const [download] = await Promise.all([page.waitForEvent("download"), page.click(".save")]);
+			const svg = readFileSync(await download.path(), "utf8");
+			good(/^<svg xmlns.*3 of 3 nodes up.*<style>.*\.kp-bad.*<\/svg>$/s.test(svg), "saved: " + svg.slice(0, 300));
+		},
+		async "a link restores moment and zoom, also without the clipboard API"(page, good) {
+			await drag(page, 0.3, 0.7);
+			good(await page.locator(".flag:visible").count() === 1, "an earlier action stands at the edge");
+			await page.press(".axis .track", "Shift+ArrowRight");
+			await page.evaluate(() => {
+				Object.defineProperty(navigator, "clipboard", { value: undefined });
+				addEventListener("copy", (ev) => { window.copied = ev.target.value; });
+			});
+			const other = await page.context().newPage();
+			for (const panel of [1, 0]) {
+				await page.locator(".link").nth(panel).click();
+				good(await page.locator(".link").nth(panel).textContent() === "Copied", "the button says nothing");
+				await other.goto("about:blank");
+				await other.goto(await page.evaluate(() => window.copied));
+				const [mine, theirs] = await Promise.all([page, other].map(async (p) => [...Object.values(await view(p)), await playhead(p)]));
+				good(mine.every((t, i) => near(t, theirs[i], 0.002)), `${other.url()} shows ${theirs}, not ${mine}`);
+				good(await other.locator(".slot:visible").count() === panel, "the panel is not as it was");
+				await page.keyboard.press("Escape");
+			}
+		},
+	},
+	"live-user-data-unclean": {
+		async "figure, picture and timeline show the user's loss, and a steady rate is a line"(page, good) {
+			good(/^expected: at most 0 .*observed: 426$/.test((await page.textContent(".figures .decided")).trim()), await page.textContent(".figures"));
+			good(await tile(page, "damaged") === "By the end: topic clicks records lost", await tile(page, "damaged"));
+			good(/^clickstopicat least 426/.test(await page.textContent(".lane.untimed")), "clicks is not on the timeline");
+			const [due, served] = JSON.parse(await page.textContent("#data"))[1].lines.map((line) => line.values);
+			good(due.every((v) => near(v, 30, 0.5)), "30/s is drawn as " + [...new Set(due)]);
+			good(Math.min(...served) < 15, "the outage is smoothed away");
+		},
+	},
+	"homework-example": {
+		async "an outage without a quorum has its cause"(page, good) {
+			const panels = await page.locator(".evidence", { hasText: "· no quorum" }).allTextContents();
+			good(panels.length === 2 && panels.every((text) => text.includes("causestop kafka2")), panels.join("\n"));
 		},
 	},
 	"minority-kill": {
@@ -487,11 +548,12 @@ const PROOFS = {
 			const times = JSON.parse(await page.textContent(".picture script")).map((frame) => frame[0]);
 			good(times.includes(await playhead(page)), "it glides: " + await playhead(page));
 		},
-		async "the picture is dark on a dark page, and keeps its size on a narrow one"(page, good) {
+		async "the picture is dark on a dark page, and whole on a narrow one"(page, good) {
 			await page.emulateMedia({ colorScheme: "dark" });
 			good(impression(await page.locator(".drawing").screenshot()).dark > 0.6, "it stays light");
 			await page.setViewportSize({ width: 360, height: 740 });
-			good((await page.locator(".picture svg").boundingBox()).width >= 600, "it is too small to read");
+			const { x, width } = await page.locator(".picture svg").boundingBox();
+			good(x >= 0 && x + width <= 360 && await page.locator(".says").isVisible(), "it is cut off, or not told in words");
 			await (await widestOutage(page)).click();
 			await reasonFirst(page, good);
 		},
@@ -533,6 +595,10 @@ const PROOFS = {
 		async "the requests are lost, not Kafka's records"(page, good) {
 			const counts = await page.locator(".lane.damage", { hasText: "lost" }).locator(".bar").allTextContents();
 			good(counts.reduce((n, c) => n + +c, 0) === 32, "on the timeline: " + counts);
+			const reverts = (await page.locator(".flag, .story li").allTextContents()).filter((text) => /reverted:|faults reverted/.test(text));
+			good(reverts.length === 2 && reverts.every((text) => text.includes("kill kafka3")), "what was reverted? " + reverts);
+			good(await tile(page, "damaged") === "By the end: users accepted requests lost", "the picture shows no loss");
+			await labels(page, good, [390]);
 			good(/accepted requests lost32.*Kafka lost 0 of 722/.test(await page.textContent(".figures")), "the tile blames Kafka");
 		},
 		async "keys open a stalled bar, with the application's topic"(page, good) {
@@ -662,6 +728,7 @@ for (const pair of process.argv.slice(2)) {
 		await page.context().close();
 		continue;
 	}
+	const made = await structure(page);
 	const hasTimeline = await page.locator(".timeline").count() > 0;
 	const passed = await page.locator(".banner.pass").count() > 0;
 	/* Expectations that do not hold come first, and may fill the screen. */
@@ -674,7 +741,8 @@ for (const pair of process.argv.slice(2)) {
 		await check(name + ": a window opens its evidence, by click and by key", (good) => evidence(page, good));
 		await check(name + ": readable without a script", (good) => withoutScript(browser, file, good));
 	}
-	await check(name + ": light and dark by a button", (good) => themes(page, good));
+	if (!onlyOperated)
+		await check(name + ": light and dark by a button", (good) => themes(page, good));
 	await check(name + ": no complaint on the console, no request", async (good) => good(page.complaints.length === 0,
 		page.complaints.join("\n")));
 	await page.context().close();
@@ -682,7 +750,7 @@ for (const pair of process.argv.slice(2)) {
 		continue;
 	for (const scheme of ["light", "dark"])
 		await check(name + ": axe finds nothing in " + scheme, (good) => accessible(browser, file, scheme, good));
-	await check(name + ": looks as the kept one in light, dark and print", (good) => looks(browser, file, name, good));
+	await check(name + ": looks as the kept one in light, dark and print", (good) => looks(browser, file, name, made, good));
 }
 await browser.close();
 process.exit(failed ? 1 : 0);

@@ -15,7 +15,8 @@ pages=()
 if [ ${#runs[@]} = 0 ]; then
 	scratch=$(mktemp -d)
 	trap 'rm -rf "$scratch"' EXIT
-	proofs=(spring-bugs design-dual-write live-planted-loss kafkajs-bugs guide-first-run minority-kill minority-no-exec live-watch-topics-down)
+	proofs=(spring-bugs design-dual-write live-planted-loss kafkajs-bugs guide-first-run minority-kill minority-no-exec live-watch-topics-down
+		majority-outage live-user-data-unclean homework-example)
 	kept=$(python3 -B "$here/../lib/kept.py" --also=crash "${proofs[@]/#/--also=}" en.html | sed -n 1p)
 	drawn=$(python3 -B "$here/../lib/drawn.py")
 	for name in $drawn; do

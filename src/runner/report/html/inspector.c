@@ -99,9 +99,9 @@ void inspector_write_panel(const struct page *p)
 		p,
 		"<div class=\"slot\" hidden role=\"region\" aria-label=\"%s\" tabindex=\"-1\">\n"
 		"<header><strong class=\"title\"></strong><span class=\"clock\"></span>"
-		"<a class=\"link\" href=\"#r%zu-timeline\">%s</a><button type=\"button\" class=\"shut\">%s</button></header>\n"
+		"<button type=\"button\" class=\"link\">%s</button><button type=\"button\" class=\"shut\">%s</button></header>\n"
 		"<div class=\"detail\" tabindex=\"0\"></div><div class=\"scene\"></div>\n<div class=\"then\"><div class=\"tabs\">",
-		W(p, EVIDENCE), p->number, W(p, COPY_LINK), W(p, CLOSE_PANEL));
+		W(p, EVIDENCE), W(p, COPY_LINK), W(p, CLOSE_PANEL));
 	inspector_write_tab(p, "logs", W(p, TAB_LOGS));
 	inspector_write_tab(p, "leaders", W(p, TAB_LEADERS));
 	inspector_write_tab(p, "errors", W(p, TAB_ERRORS));

@@ -22,10 +22,10 @@
 	 * @typedef {{id: string, span: Span, bar: string, tab: string, q: string, source: string, order: string}} View
 	 * @typedef {{count: number, draw: () => Node[]}} Tab
 	 */
-	const ROWS_AT_ONCE = 100, AFTER_ACTION = 10000, SHORTEST = 1000, STORY_LEAD = 2000;
+	const ROWS_AT_ONCE = 100, AFTER_ACTION = 10000, SHORTEST = 1000, STORY_LEAD = 2000, ADDRESS_WAIT = 300;
 	/* A finding is about an outage if they share this much of their times. */
 	const OUTAGE_SHARE = 0.9;
-	/* Without a tab, an outage shows only its reason, and any other time its logs. */
+	/* Without a tab, an outage or a phase shows what happened and the picture, and any other time its logs. */
 	const DEFAULTS = { bar: "", tab: "", q: "", source: "", order: "" };
 	const russian = document.documentElement.lang === "ru";
 
@@ -238,7 +238,7 @@
 	/** @type {Record<string, (data: Data, view: View) => Tab>} */
 	const TABS = { logs, leaders, errors };
 
-	/* ---- views and their addresses: #r1-example-1&t=49.3,51&tab=errors ---- */
+	/* ---- views and their addresses: #r1-example-1&t=49.3,51&tab=errors&at=49.8&zoom=40,60 ---- */
 
 	/** @type {(view: View) => string} */
 	function addressOf({ id, span, ...rest }) {
@@ -295,13 +295,13 @@
 
 	/** A copy of a history or an outage; the times of its steps become buttons. @type {(source: HTMLElement | null) => Node[]} */
 	function detailOf(source) {
-		const copy = make("div", "", ...Array.from(source?.childNodes || [], (n) => n.cloneNode(true)));
-		for (const time of all(copy, "[data-t]")) {
+		const clone = make("div", "", ...Array.from(source?.childNodes || [], (n) => n.cloneNode(true)));
+		for (const time of all(clone, "[data-t]")) {
 			const button = make("button", "", time.textContent || "");
 			button.dataset.t = time.dataset.t;
 			time.replaceWith(button);
 		}
-		return Array.from(copy.childNodes);
+		return Array.from(clone.childNodes);
 	}
 
 	/** The lines of the story that begin in this time, or just before it. @type {(run: HTMLElement, data: Data, span: Span) => Node[]} */
@@ -337,7 +337,6 @@
 		slot.classList.toggle("folded", !shown);
 		one(slot, ".pane").replaceChildren();
 		one(slot, ".clock").replaceChildren(range(from, to), " ", make("small", "", `${utc(data, from)} .. ${utc(data, to).slice(11)} UTC`));
-		one(slot, ".link").setAttribute("href", addressOf(view));
 		one(slot, ".order").setAttribute("aria-pressed", String(Boolean(view.order)));
 		all(slot, "select, .order").forEach((el) => { el.hidden = shown !== "logs"; });
 		for (const button of all(slot, "[data-tab]")) {
@@ -364,11 +363,26 @@
 			scrollBy(0, Math.max(row.bottom + 24 - free, Math.min(0, row.top - one(root, ".axis").offsetHeight)));
 	}
 
+	/** A page that came by plain HTTP has no clipboard API. If the older way fails too, the user copies. @type {(text: string, button: HTMLElement) => Promise<boolean>} */
+	async function copy(text, button) {
+		if (await navigator.clipboard?.writeText(text).then(() => true, () => false))
+			return true;
+		const field = Object.assign(document.createElement("input"), { value: text, readOnly: true, ariaLabel: button.textContent });
+		button.after(field);
+		field.focus();
+		field.select();
+		field.addEventListener("blur", () => field.remove());
+		if (!document.execCommand("copy"))
+			return false;
+		button.focus();
+		return true;
+	}
+
 	/** @type {(run: HTMLElement) => void} */
 	function inspector(run) {
 		const root = one(run, ".timeline"), slot = one(root, ".slot"), bars = all(root, ".bar"), home = run.id + "-timeline";
 		const input = /** @type {HTMLInputElement} */ (one(slot, "input")), sources = /** @type {HTMLSelectElement} */ (one(slot, "select"));
-		const link = one(slot, ".link"), linkText = link.textContent;
+		const linkText = one(root, ".link").textContent, whole = Number(root.dataset.span);
 		const mark = one(root, ".lanes").appendChild(make("div", "chosen")).appendChild(make("i", "band off"));
 		/** @type {Data} */
 		let data;
@@ -380,14 +394,62 @@
 		/** @type {HTMLElement | undefined} */
 		let selected;
 
+		/* The parts of the address that do not need the panel. */
+		const place = { at: "", zoom: "" };
+		let waiting = 0;
+
+		/** @type {(what: string, detail: number | number[]) => void} */
+		const tell = (what, detail) => void root.dispatchEvent(new CustomEvent(what, { detail }));
+		/** @type {<T>(what: string, act: (detail: T) => void) => void} */
+		const hear = (what, act) => root.addEventListener(what, (ev) => act(/** @type {CustomEvent} */ (ev).detail));
+
+		function writeAddress() {
+			clearTimeout(waiting);
+			all(root, ".link").forEach((link) => { link.textContent = linkText; });
+			history.replaceState(null, "", (slot.hidden ? "#" + home : addressOf(view)) + place.at + place.zoom);
+		}
+
+		/** Browsers limit how often the address may change. @type {(key: "at" | "zoom", seconds: number[]) => void} */
+		function move(key, seconds) {
+			const part = seconds.length ? `&${key}=${seconds.map((t) => +t.toFixed(3))}` : "";
+			if (part === place[key])
+				return;
+			place[key] = part;
+			clearTimeout(waiting);
+			waiting = setTimeout(writeAddress, ADDRESS_WAIT);
+		}
+
+		function readAddress() {
+			const address = location.hash, next = viewAt(run, address), asked = new URLSearchParams(address);
+			const at = parseFloat(asked.get("at") || ""), zoom = spanOf(asked.get("zoom"));
+			clearTimeout(waiting);
+			show(next);
+			if (!next && !asked.has("#" + home))
+				return;
+			tell("zoom", zoom ? zoom.map((t) => t / 1000) : [0, whole]);
+			if (Number.isFinite(at))
+				tell("pin", at);
+			if (!next && asked.size > 1)
+				one(run, ".stage").scrollIntoView();
+		}
+
+		function recorded() {
+			if (!data) {
+				data = unpacked(JSON.parse(one(run, ".recorded").textContent || ""));
+				sources.append(...[...new Set(data.kinds.map((k) => k[0]))].sort().map((name) => new Option(name, name)));
+			}
+			return data;
+		}
+
 		/** @type {(to: Partial<View>) => void} */
 		function change(to) {
 			view = { ...view, ...to };
 			view.span = [Math.max(view.span[0], -data.lead), Math.max(view.span[1], -data.lead)];
 			mark.style.cssText = `--a:${view.span[0] / 1000};--b:${view.span[1] / 1000}`;
-			link.textContent = linkText;
 			drawTabs(slot, data, view, usualTab);
-			history.replaceState(null, "", addressOf(view));
+			if (to.span)
+				tell("reveal", view.span.map((t) => t / 1000));
+			writeAddress();
 		}
 
 		/** null closes the panel. @type {(next: View | null) => void} */
@@ -397,10 +459,7 @@
 			mark.classList.toggle("off", !next);
 			if (!next)
 				return;
-			if (!data) {
-				data = unpacked(JSON.parse(one(run, ".recorded").textContent || ""));
-				sources.append(...[...new Set(data.kinds.map((k) => k[0]))].sort().map((name) => new Option(name, name)));
-			}
+			recorded();
 			const source = around(document.getElementById(next.id), "details > [data-t]"), bar = bars[parseInt(next.bar)];
 			const summary = source?.previousElementSibling?.textContent;
 			const fixes = source?.matches(".example > *") ? [] : fixesOf(run, next), detail = detailOf(source);
@@ -409,17 +468,15 @@
 			selected?.setAttribute("aria-current", "true");
 			if (source)
 				detail.splice(1, 0, ...fixes);
-			else if (isFinding || bar?.matches(".out"))
+			else if (isFinding || bar?.matches(".out, .phase"))
 				detail.push(...storyOf(run, data, next.span), ...fixes);
-			usualTab = source?.matches(".evidence > *") || (!source && detail.length && selected?.matches(".out")) ? "" : "logs";
+			usualTab = source?.matches(".evidence > *") || bar?.matches(".phase") || (!source && detail.length && selected?.matches(".out")) ? "" : "logs";
 			one(slot, ".title").textContent = summary || (selected ? titleOfBar(selected) : data.words.span);
 			one(slot, ".detail").replaceChildren(...detail);
 			one(slot, ".detail").scrollTop = 0;
 			input.value = next.q;
 			sources.value = next.source;
 			change(next);
-			root.dispatchEvent(new CustomEvent("reveal", { detail: next.span.map((t) => t / 1000) }));
-			one(slot, ".scene").replaceChildren(...all(run, ".picture svg").map((svg) => svg.cloneNode(true)));
 			slot.focus({ preventScroll: true });
 			bringIntoSight(root, slot, selected);
 		}
@@ -433,22 +490,26 @@
 
 		function close() {
 			show(null);
-			history.replaceState(null, "", "#" + home);
+			writeAddress();
 			opener?.focus();
 		}
 
-		/* On the timeline, tab and filters stay as they are while the panel is open. An outage begins with its reason again. */
+		/* On the timeline, tab and filters stay as they are while the panel is open. An outage or a phase begins without a tab again. */
 		const settings = () => (slot.hidden ? DEFAULTS : view);
 		/** @type {Record<string, (el: HTMLElement) => void>} */
 		const clicks = {
-			".bar": (el) => open(el, { ...settings(), ...el.matches(".out") ? { tab: "" } : {},
+			".bar": (el) => open(el, { ...settings(), ...el.matches(".out, .phase") ? { tab: "" } : {},
 				id: el.getAttribute("href")?.slice(1) || home, span: spanOfBar(el), bar: String(bars.indexOf(el)) }),
 			".proof": (el) => {
 				const next = viewAt(run, `${el.getAttribute("href")}&t=${el.dataset.t || ""}`);
 				if (next)
 					open(el, next);
 			},
-			"button[data-t]": (el) => change({ span: spanOf(el.dataset.t) || view.span }),
+			"button[data-t]": (el) => {
+				const span = spanOf(el.dataset.t) || view.span;
+				tell("pin", (span[0] + span[1]) / 2000);
+				change({ span });
+			},
 			"[data-tab]": (el) => {
 				const wasFolded = slot.matches(".folded");
 				change({ tab: el.dataset.tab === view.tab ? "" : el.dataset.tab });
@@ -460,8 +521,11 @@
 				const [from, to] = view.span, by = Math.min(Math.max(SHORTEST, Math.round((to - from) / 2)), 1e7);
 				change({ span: [from - by, to + by] });
 			},
-			/* Without access to the clipboard, the address bar has the link. */
-			".link": () => navigator.clipboard?.writeText(location.href).then(() => { link.textContent = data.words.copied; }, () => {}),
+			".link": async (el) => {
+				writeAddress();
+				if (await copy(location.href, el))
+					el.textContent = recorded().words.copied;
+			},
 			".shut": close,
 		};
 
@@ -474,8 +538,10 @@
 				}
 			}
 		});
-		root.addEventListener("span", (ev) => {
-			const span = spanOf(String(/** @type {CustomEvent} */ (ev).detail));
+		hear("moment", (/** @type {number} */ t) => move("at", [t]));
+		hear("view", (/** @type {number[]} */ [from, span]) => move("zoom", span < whole ? [from, from + span] : []));
+		hear("span", (seconds) => {
+			const span = spanOf(String(seconds));
 			if (span)
 				open(one(root, ".axis .track"), { ...settings(), id: home, span, bar: "" });
 		});
@@ -491,7 +557,7 @@
 		sources.addEventListener("change", () => change({ source: sources.value }));
 		reachByKeys(root, bars);
 		for (const event of ["hashchange", "load"])
-			addEventListener(event, () => show(viewAt(run, location.hash)));
+			addEventListener(event, readAddress);
 	}
 
 	all(document, ".run").filter((run) => run.querySelector(".timeline")).forEach(inspector);

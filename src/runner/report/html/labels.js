@@ -4,6 +4,7 @@
  */
 "use strict";
 (() => {
+	/** In pixels from the left. @typedef {(bar: HTMLElement, key: string) => number} Place */
 	const MARGIN = 7, LINE = 13, GROWING_LINES = 4;
 	const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d"));
 	/** @type {Map<string, number>} */
@@ -41,27 +42,46 @@
 		return patterns.flatMap((pattern) => pattern.exec(text) || []);
 	}
 
+	/** @type {(bar: HTMLElement) => string} */
+	function fontOf(bar) {
+		const style = getComputedStyle(bar);
+		return `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
+	}
+
+	/** Counts of damaged records are wider than their times, so each takes the first line that has room. @type {(bars: HTMLElement[], place: Place, width: number) => (() => void)[]} */
+	function stacked(bars, place, width) {
+		/** @type {number[]} */
+		const ends = [];
+		return bars.map((bar) => {
+			const label = widthOf(fontOf(bar), bar.textContent || "") + 9, start = Math.min(place(bar, "--a"), width - label);
+			const free = ends.findIndex((end) => end <= start), line = free < 0 ? ends.length : free;
+			ends[line] = Math.max(start + label, place(bar, "--b"));
+			return () => {
+				bar.style.setProperty("--label", label + "px");
+				bar.style.setProperty("--row", String(line + 1));
+			};
+		});
+	}
+
 	/** It measures, and returns what changes the bars, so that the page is laid out only once. @type {(track: HTMLElement, from: number, span: number) => (() => void)[]} */
 	function fitted(track, from, span) {
 		const bars = /** @type {HTMLElement[]} */ (Array.from(track.querySelectorAll(".bar:not(.off)"))), width = track.clientWidth;
-		/** @type {(bar: HTMLElement, key: string) => number} */
+		/** @type {Place} */
 		const place = (bar, key) => Math.max(0, Math.min(1, (+bar.style.getPropertyValue(key) - from) / span)) * width;
-		/* A later bar can lie over this one. Counts of damaged records are wider than their bars, and keep left of the next. */
+		if (track.matches(".damage:not(summary > *) > *"))
+			return stacked(bars, place, width);
+		/* A later bar can lie over this one. */
 		let limit = width;
 		return bars.reverse().map((bar) => {
-			const text = bar.textContent || "", style = getComputedStyle(bar), font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
-			const whole = widthOf(font, text), isHarm = bar.matches(".harm"), left = place(bar, "--a");
-			const start = isHarm ? Math.min(left, width - whole - 9) : left, right = place(bar, "--b");
-			const room = (bar.matches(".flag") ? bar.offsetWidth : Math.min(limit, isHarm ? width : right) - start) - MARGIN;
-			const most = bar.matches(".phase, .flag") ? GROWING_LINES : Math.floor(bar.offsetHeight / LINE);
-			const fits = whole <= room, wraps = !fits && !isHarm && limit + 1 >= right && linesOf(font, text, room) <= most;
-			limit = fits ? start : left;
+			const text = bar.textContent || "", font = fontOf(bar), left = place(bar, "--a"), right = place(bar, "--b");
+			const room = (bar.matches(".flag") ? bar.offsetWidth : Math.min(limit, right) - left) - MARGIN;
+			const most = bar.matches(":is(.phases, .actions, .untimed) *") ? GROWING_LINES : Math.floor(bar.clientHeight / LINE);
+			const fits = widthOf(font, text) <= room, wraps = !fits && limit + 1 >= right && linesOf(font, text, room) <= most;
+			limit = left;
 			return () => {
 				bar.classList.toggle("wraps", wraps);
 				bar.classList.toggle("mute", !fits && !wraps);
 				bar.dataset.short = (!fits && !wraps && partsOf(bar, text).find((part) => widthOf(font, part) <= room)) || "";
-				if (isHarm)
-					bar.style.setProperty("--label", whole + 9 + "px");
 			};
 		});
 	}

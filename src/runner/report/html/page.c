@@ -19,9 +19,10 @@ static void page_write_head(const struct page *p, const char *title)
 		"<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
 		"style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:\">\n"
 		"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
-		"<meta name=\"color-scheme\" content=\"light dark\">\n<title>%s</title>\n<style>\n",
+		"<meta name=\"color-scheme\" content=\"light dark\">\n<title>%s</title>\n<style id=\"picture-style\">\n",
 		p->t->lang == LANG_RU ? "ru" : "en", title);
 	strbuf_addstr(p->out, cluster_picture_style());
+	html_write(p, "</style>\n<style>\n");
 	page_write_asset(p, &asset_page_css);
 	page_write_asset(p, &asset_uplot_css);
 	html_write(

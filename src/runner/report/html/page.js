@@ -29,8 +29,9 @@
 				return found ? found.text : "–";
 			},
 			view(from, span) {
+				/* A flag marks a moment; only its text extends to the next one. */
 				for (const { el, a, b } of bars)
-					el.classList.toggle("off", b < from || a > from + span);
+					el.classList.toggle("off", (el.matches(".flag") ? a : b) < from || a > from + span);
 				/* Tab stops at the first one that is in view. */
 				all(lane, "span.bar[tabindex]:not(.off)").forEach((el, i) => { el.tabIndex = i ? -1 : 0; });
 			},
@@ -394,6 +395,7 @@
 			if (button)
 				does[button.dataset.do]();
 		});
+		root.addEventListener("zoom", ({ detail: [from, to] }) => view(from, to - from));
 		root.addEventListener("reveal", ({ detail: [from, to] }) => {
 			if (to < state.from || from > state.from + state.span)
 				does.reset();

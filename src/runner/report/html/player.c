@@ -131,16 +131,17 @@ static void player_write_frames(const struct page *p, const struct player_frames
 {
 	html_write(
 		p,
-		"<figure class=\"picture\"><div class=\"drawing\" tabindex=\"0\" role=\"group\" aria-label=\"%s\">",
+		"<figure class=\"picture\"><div class=\"drawing\" role=\"group\" aria-label=\"%s\">",
 		W(p, PICTURE));
 	strbuf_addstr(p->out, strbuf_text(&all->svgs[shown]));
 	html_write(
 		p,
 		"</div>\n<div class=\"player\" hidden><button type=\"button\" data-play=\"%s\" data-pause=\"%s\"></button>"
-		"<input type=\"range\" min=\"0\" max=\"%.3f\" step=\"any\" value=\"%.3f\" aria-label=\"%s\"/><span></span></div>\n"
+		"<input type=\"range\" min=\"0\" max=\"%.3f\" step=\"any\" value=\"%.3f\" aria-label=\"%s\"/><span></span>"
+		"<button type=\"button\" class=\"save\">%s</button></div>\n"
 		"<p class=\"what says\"></p>",
 		W(p, PLAY), W(p, PAUSE), page_seconds(p, p->f->end_ns),
-		page_seconds(p, at_ns), W(p, TIME));
+		page_seconds(p, at_ns), W(p, TIME), W(p, SAVE));
 	if (all->is_thinned)
 		element(p, "p", "what", W(p, FRAMES_LEFT_OUT));
 	html_write(p, "<script type=\"application/json\">[");

@@ -1,6 +1,7 @@
 /*
  * player.js - the cluster's picture follows the selected time, and plays the run. player.c writes its frames.
  * The timeline tells "point" while the pointer is on it, "pin" for a click or a key, and "reveal" for a selected span.
+ * The player tells "moment", which a link restores.
  */
 "use strict";
 (() => {
@@ -44,8 +45,8 @@
 		/** @type {(t: number) => void} */
 		function draw(t) {
 			const frame = frames.filter((f) => f.at <= t).at(-1) || frames[0];
-			if (frame !== drawn)
-				drawing.replaceChildren(new DOMParser().parseFromString(frame.lines.join("\n"), "image/svg+xml").documentElement);
+			for (const place of frame === drawn ? [] : [drawing, one(timeline, ".scene")])
+				place.replaceChildren(new DOMParser().parseFromString(frame.lines.join("\n"), "image/svg+xml").documentElement);
 			drawn = frame;
 			const says = one(drawing, "title").textContent;
 			one(figure, ".says").textContent = says;
@@ -53,6 +54,18 @@
 			slider.value = String(t);
 			slider.setAttribute("aria-valuetext", `${elapsed(t)}: ${says}`);
 			mark.style.setProperty("--a", String(t));
+		}
+
+		/** @type {(t: number) => void} */
+		function hold(t) {
+			draw(pinned = Math.max(0, Math.min(t, end)));
+			timeline.dispatchEvent(new CustomEvent("moment", { detail: pinned }));
+		}
+
+		function save() {
+			const style = `<style>${one(document, "#picture-style").textContent}</style>`;
+			const svg = new Blob([drawn?.lines.join("\n").replace("</svg>", style + "</svg>") || ""], { type: "image/svg+xml" });
+			Object.assign(document.createElement("a"), { href: URL.createObjectURL(svg), download: `cluster-${pinned.toFixed(2)}s.svg` }).click();
 		}
 
 		function pause() {
@@ -65,7 +78,7 @@
 		function pin(t) {
 			pause();
 			isUntouched = isPinnedByHand = false;
-			draw(pinned = Math.max(0, Math.min(t, end)));
+			hold(t);
 		}
 
 		const next = () => frames.find((f) => f.at > pinned)?.at ?? end;
@@ -77,7 +90,7 @@
 			const advance = () => {
 				const now = performance.now();
 				if (!calm.matches || now - last >= STEP_MS) {
-					draw(pinned = calm.matches ? next() : Math.min(end, pinned + Math.min(now - last, STEP_MS) / 1000 * Math.max(1, end / PLAY_SECONDS)));
+					hold(calm.matches ? next() : pinned + Math.min(now - last, STEP_MS) / 1000 * Math.max(1, end / PLAY_SECONDS));
 					last = now;
 				}
 				playing = requestAnimationFrame(advance);
@@ -101,6 +114,7 @@
 		hear("reveal", (/** @type {number[]} */ [from, to]) =>
 			pin(isPinnedByHand && from <= pinned && pinned <= to ? pinned : worstWithin(frames, from, to)));
 		button.addEventListener("click", () => (playing ? pause() : play()));
+		one(figure, ".save").addEventListener("click", save);
 		slider.addEventListener("input", () => pin(+slider.value));
 		slider.addEventListener("keydown", (ev) => {
 			const to = { ArrowRight: next, ArrowUp: next, ArrowLeft: previous, ArrowDown: previous }[ev.key];
@@ -112,10 +126,6 @@
 		pause();
 		draw(pinned);
 		one(figure, ".player").hidden = false;
-		/* A narrow screen shows a part of the picture, so it begins with the node that is not up. */
-		const troubled = drawing.querySelector('[data-node]:not([data-state="up"])');
-		if (troubled)
-			drawing.scrollLeft = troubled.getBoundingClientRect().right + 8 - drawing.getBoundingClientRect().right;
 	}
 
 	for (const run of Array.from(document.querySelectorAll(".run")))

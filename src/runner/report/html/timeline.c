@@ -58,22 +58,24 @@ static void timeline_write_background(const struct page *p)
 
 /* ---- lanes ---- */
 
+static const char *const row_classes[] = {[ROW_PHASES] = "phases",
+					  [ROW_NODE] = "node",
+					  [ROW_CONTROLLER] = "controller",
+					  [ROW_MONITORING] = "observer",
+					  [ROW_ISR] = "isr",
+					  [ROW_YOURS] = "served",
+					  [ROW_DAMAGED] = "untimed"};
+
 /* Into the group, unless that is NULL. A row without bars is left out, unless it has a name. */
 static void timeline_write_row(const struct page *p, struct lane_group *g,
 			       enum row_kind kind, size_t index)
 {
-	static const char *const classes[] = {[ROW_PHASES] = "phases",
-					      [ROW_NODE] = "node",
-					      [ROW_CONTROLLER] = "controller",
-					      [ROW_MONITORING] = "observer",
-					      [ROW_ISR] = "isr",
-					      [ROW_YOURS] = "served"};
 	struct timeline_row r = timeline_row_make(p->f, kind, index);
 	struct lane l = lane_of_row(p, &r);
 	const char *what = page_message(p, &r.what);
 
 	if (r.name || r.len)
-		group_lane(g, p, &l, classes[kind], r.name ? r.name : what,
+		group_lane(g, p, &l, row_classes[kind], r.name ? r.name : what,
 			   r.name ? what : NULL);
 	timeline_row_release(&r);
 }
@@ -164,31 +166,18 @@ static void timeline_write_nodes(const struct page *p)
 			timeline_write_row(p, NULL, ROW_NODE, i);
 }
 
-static void timeline_write_topics(const struct page *p)
+/* With many rows, they fold under `name`; `fine` is the state of those without trouble. */
+static void timeline_write_rows(const struct page *p, enum row_kind kind,
+				const char *name, const char *sub, const char *fine)
 {
-	size_t n = p->plan->n_topics;
-	bool grouped = n > LANES_APART;
+	size_t n = timeline_rows_count(p->f, kind);
 	struct lane_group g;
 
 	group_begin(&g, p);
 	for (size_t i = 0; i < n; i++)
-		timeline_write_row(p, grouped ? &g : NULL, ROW_ISR, i);
-	if (grouped)
-		group_end(&g, p, "isr", W(p, TOPICS), "", "%s (%zu)",
-			  page_phrase(p, MSG_ROW_ISR), n);
-}
-
-static void timeline_write_yours(const struct page *p)
-{
-	size_t n = timeline_rows_count(p->f, ROW_YOURS);
-	struct lane_group g;
-
-	group_begin(&g, p);
-	for (size_t i = 0; i < n; i++)
-		timeline_write_row(p, n > LANES_APART ? &g : NULL, ROW_YOURS, i);
+		timeline_write_row(p, n > LANES_APART ? &g : nullptr, kind, i);
 	if (n > LANES_APART)
-		group_end(&g, p, "served", "", page_phrase(p, MSG_LANE_PROGRAM_RUNS),
-			  "%s (%zu)", page_phrase(p, MSG_WATCH_HEADING), n);
+		group_end(&g, p, row_classes[kind], sub, fine, "%s (%zu)", name, n);
 }
 
 /* ---- the whole ---- */
@@ -234,8 +223,9 @@ static void timeline_write_toolbar(const struct page *p)
 	timeline_write_button(p, "later", "▶", W(p, LATER));
 	html_write(p,
 		   "<button type=\"button\" data-do=\"reset\">%s</button>"
+		   "<button type=\"button\" class=\"link\">%s</button>"
 		   "<output class=\"now\"></output>",
-		   W(p, RESET));
+		   W(p, RESET), W(p, COPY_LINK));
 	if (is_large(p))
 		timeline_write_search(p);
 	html_write(p, "<small>%s</small></div>\n", W(p, TIMELINE_KEYS));
@@ -279,12 +269,14 @@ void section_timeline(const struct page *p, int64_t pictured_ns)
 	timeline_write_axis(p, span);
 	timeline_write_row(p, NULL, ROW_PHASES, 0);
 	timeline_write_actions(p);
+	timeline_write_rows(p, ROW_DAMAGED, page_phrase(p, MSG_STATE_AFFECTED), "", "");
 	damage_lanes(p);
 	timeline_write_nodes(p);
 	timeline_write_row(p, NULL, ROW_CONTROLLER, 0);
 	timeline_write_row(p, NULL, ROW_MONITORING, 0);
-	timeline_write_topics(p);
-	timeline_write_yours(p);
+	timeline_write_rows(p, ROW_ISR, page_phrase(p, MSG_ROW_ISR), W(p, TOPICS), "");
+	timeline_write_rows(p, ROW_YOURS, page_phrase(p, MSG_WATCH_HEADING), "",
+			    page_phrase(p, MSG_LANE_PROGRAM_RUNS));
 	served_lanes(p);
 	if (pictured_ns != NEVER)
 		html_write(p,
