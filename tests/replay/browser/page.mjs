@@ -205,7 +205,7 @@ async function evidence(page, good) {
 	good(await bar.evaluate((b) => document.activeElement === b), "the focus does not return");
 	await page.keyboard.press("Enter");
 	good(await slot.isVisible(), "Enter opens nothing");
-	await slot.locator("header button").click();
+	await slot.locator(".shut").click();
 	good(!await slot.isVisible(), "the button does not close it");
 }
 

@@ -416,7 +416,7 @@
 				return;
 			place[key] = part;
 			clearTimeout(waiting);
-			waiting = setTimeout(writeAddress, ADDRESS_WAIT);
+			waiting = window.setTimeout(writeAddress, ADDRESS_WAIT);
 		}
 
 		function readAddress() {
