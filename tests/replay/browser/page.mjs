@@ -449,6 +449,8 @@ const PROOFS = {
 		async "a first run has a few hundred words unfolded"(page, good) {
 			const words = await page.evaluate(() => document.body.innerText.split(/\s+/).length);
 			good(words < 450, words + " words");
+			const [due, served] = JSON.parse(await page.textContent("#data"))[1].lines.map((line) => line.values);
+			good(served.some((v, i) => v < 0.9 * due[i]), "a pause is smoothed away");
 			await (await widestOutage(page)).click();
 			const pause = await page.textContent(".slot");
 			good(/· \d+ ms/.test(pause) && !/share of the time|observations/.test(pause), "a pause has parts: " + pause);

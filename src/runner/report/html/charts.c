@@ -153,19 +153,27 @@ static int64_t chart_bucket_value(const struct rate *r, enum chart_value value)
 
 /* Records of the buckets that are one point, or the latency of its only bucket. */
 static int64_t chart_point_sum(const struct page *p, const struct chart_series *s,
-			       const struct chart_line *l, size_t i)
+			       enum chart_value value, size_t i)
 {
 	int64_t sum = 0;
 
 	for (size_t k = i * s->joined; k < (i + 1) * s->joined && k < p->f->n_buckets;
 	     k++)
-		sum += chart_bucket_value(&s->rates[k], l->value);
+		sum += chart_bucket_value(&s->rates[k], value);
 	return sum;
+}
+
+static bool chart_point_is_served(const struct page *p, const struct chart_series *s,
+				  size_t i)
+{
+	return chart_point_sum(p, s, CHART_SERVED, i) ==
+	       chart_point_sum(p, s, CHART_DUE, i);
 }
 
 /*
  * 10/s gives buckets of 0.25 s two and three records in turn. So points have one rate for as long as it is wrong by less
- * than one record at each of them. A point without records stands alone. Returns the next point.
+ * than one record at each of them. A point without records stands alone, and a single late record still shows.
+ * Returns the next point.
  */
 static size_t chart_fill_rate(const struct page *p, const struct chart_series *s,
 			      const struct chart_line *l, size_t first, double *values)
@@ -175,11 +183,14 @@ static size_t chart_fill_rate(const struct page *p, const struct chart_series *s
 	size_t end = first;
 
 	for (; end < s->len; end++) {
-		int64_t n = chart_point_sum(p, s, l, end);
+		int64_t n = chart_point_sum(p, s, l->value, end);
 
 		records += (double)n;
 		seconds += chart_point_seconds(p, s, end);
 		if (n == 0 || records < low * seconds || records > high * seconds)
+			break;
+		if (l->value != CHART_DUE && chart_point_is_served(p, s, end) !=
+						     chart_point_is_served(p, s, first))
 			break;
 		rate = records / seconds;
 		low = fmax(low, (records - slack) / seconds);
@@ -200,7 +211,7 @@ static size_t chart_fill_rate(const struct page *p, const struct chart_series *s
 	for (size_t i = 0; l->value < CHART_P50 && i < s->len;)
 		i = chart_fill_rate(p, s, l, i, values);
 	for (size_t i = 0; l->value >= CHART_P50 && i < s->len; i++) {
-		int64_t ns = chart_point_sum(p, s, l, i);
+		int64_t ns = chart_point_sum(p, s, l->value, i);
 
 		values[i] = (double)ns / (double)NS_PER_MS;
 		if (ns < 0)

@@ -75,8 +75,9 @@
 		return bars.reverse().map((bar) => {
 			const text = bar.textContent || "", font = fontOf(bar), left = place(bar, "--a"), right = place(bar, "--b");
 			const room = (bar.matches(".flag") ? bar.offsetWidth : Math.min(limit, right) - left) - MARGIN;
-			const most = bar.matches(":is(.phases, .actions, .untimed) *") ? GROWING_LINES : Math.floor(bar.clientHeight / LINE);
-			const fits = widthOf(font, text) <= room, wraps = !fits && limit + 1 >= right && linesOf(font, text, room) <= most;
+			const most = bar.matches(".phase, .flag") ? GROWING_LINES : Math.floor(bar.clientHeight / LINE);
+			const fits = widthOf(font, text) <= room, wraps = !fits && limit + 1 >= right &&
+				(bar.matches(".untimed *") || linesOf(font, text, room) <= most);
 			limit = left;
 			return () => {
 				bar.classList.toggle("wraps", wraps);

@@ -11,7 +11,7 @@
 	const russian = document.documentElement.lang === "ru";
 	/* A number with " s", " ms" or "/s", as the page's language writes it. */
 	const figure = (text) => (russian ? text.replace(".", ",").replace("ms", "мс").replace("s", "с") : text);
-	const round = (value, unit) => (value === null || value < 0 ? "–" : figure(+value.toPrecision(4) + unit));
+	const round = (value, unit) => (value === null || value < 0 ? "–" : figure(+value.toPrecision(value < 100 ? 3 : 4) + unit));
 	const seconds = (t, step) => figure(t.toFixed(Math.max(0, Math.min(3, 1 - Math.floor(Math.log10(step))))) + " s");
 
 	/* ---- lanes: what each of them says of an instant ---- */

@@ -337,7 +337,7 @@ TEST(what_nobody_observed_is_not_told)
 	k.f.n_node_spans = 1;
 	has("This run has no monitoring data");
 	has_not(">not responding<");
-	has_not("kafka1: silent");
+	has_not("kafka1 not responding");
 	has_not("kafka2 (epoch 5)");
 	is_whole(page());
 }
