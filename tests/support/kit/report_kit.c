@@ -76,7 +76,10 @@ static char sentence[] = "every expectation holds";
 
 static void begin_phases(struct report_kit *k)
 {
-	const struct isr_count full = {6, 6, 0, 0}, less = {4, 6, 0, 2};
+	const struct isr_count full = {.in_sync = 6, .replicas = 6},
+			       less = {.in_sync = 4,
+				       .replicas = 6,
+				       .under_replicated = 2};
 
 	k->phases[0] = (struct phase_finding){.begin_ns = SEC(5),
 					      .end_ns = SEC(25),
