@@ -11,7 +11,7 @@
 	const russian = document.documentElement.lang === "ru";
 	/* A number with " s", " ms" or "/s", as the page's language writes it. */
 	const figure = (text) => (russian ? text.replace(".", ",").replace("ms", "мс").replace("s", "с") : text);
-	const round = (value, unit) => (value === null || value < 0 ? "–" : figure(+value.toPrecision(4) + unit));
+	const round = (value, unit) => (value === null || value < 0 ? "–" : figure(+value.toPrecision(value < 100 ? 3 : 4) + unit));
 	const seconds = (t, step) => figure(t.toFixed(Math.max(0, Math.min(3, 1 - Math.floor(Math.log10(step))))) + " s");
 
 	/* ---- lanes: what each of them says of an instant ---- */
@@ -29,8 +29,9 @@
 				return found ? found.text : "–";
 			},
 			view(from, span) {
+				/* A flag marks a moment; only its text extends to the next one. */
 				for (const { el, a, b } of bars)
-					el.classList.toggle("off", b < from || a > from + span);
+					el.classList.toggle("off", (el.matches(".flag") ? a : b) < from || a > from + span);
 				/* Tab stops at the first one that is in view. */
 				all(lane, "span.bar[tabindex]:not(.off)").forEach((el, i) => { el.tabIndex = i ? -1 : 0; });
 			},
@@ -394,6 +395,7 @@
 			if (button)
 				does[button.dataset.do]();
 		});
+		root.addEventListener("zoom", ({ detail: [from, to] }) => view(from, to - from));
 		root.addEventListener("reveal", ({ detail: [from, to] }) => {
 			if (to < state.from || from > state.from + state.span)
 				does.reset();
