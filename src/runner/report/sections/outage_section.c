@@ -38,11 +38,12 @@ static struct message outage_explanation(const struct findings *f,
 	const struct window *w = sum->longest;
 	struct message m = sentence_reason(w->why.reason);
 	struct message errors = sentence_errors(w->errors, w->other_errors);
+	bool has_cause = w->outage.action >= 0 || w->why.reason == REASON_UNKNOWN;
 
-	if (w->outage.action >= 0 || w->why.reason == REASON_UNKNOWN)
+	if (has_cause)
 		message_append(&m, "\n", sentence_cause(f, w));
 	if (errors.en && sum->n == 1)
-		message_append(&m, "; ", errors);
+		message_append(&m, has_cause ? "; " : "\n", errors);
 	if (w->why.n_evidence && !(before && windows_share_reason(w, before)))
 		message_append(&m, "\n", w->why.evidence[0]);
 	if (topology_is_external(&f->run->header.topology) && !sum->first->unstarted)

@@ -275,7 +275,9 @@ TEST(a_window_nobody_can_explain_says_so)
 {
 	k.windows[0].attribution = (struct attribution){0};
 	k.windows[0].outage.action = -1;
-	assert_shows("  no leader\n        unexplained; _MSG_TIMED_OUT x12\n");
+	assert_shows("  no leader\n        _MSG_TIMED_OUT x12\n");
+	k.windows[0].why.reason = REASON_UNKNOWN;
+	assert_shows("unexplained; _MSG_TIMED_OUT x12\n");
 }
 
 TEST(a_split_that_is_not_known_is_not_shown)
