@@ -460,6 +460,7 @@ const PROOFS = {
 		async "picture, panels and shares agree with the verdict"(page, good) {
 			good(await tile(page, "online") === "Partitions online 5 of 16", await tile(page, "online"));
 			good(await tile(page, "in-sync") === "Replicas in sync 16 of 48", await tile(page, "in-sync"));
+			good(/without a majority.*16 of 48/.test(await page.textContent("#r1-course")), "dead nodes are in sync");
 			const shares = (await page.textContent("main")).match(/99\.91\d(?= ?%)/g);
 			good(new Set(shares).size === 1, "one share is " + shares);
 			await page.locator(".served a.all").nth(1).click();

@@ -45,4 +45,15 @@ check "a longer fault was not tried, rather than not seen" says guide-shop-fixed
 check "an outage is not longer than the run" says random-6 'writer unavailable for 11.98 s, until the end of the run'
 check "the duplicates of a pass are explained" says live-bulk 'perf stored 990 duplicates: it has no idempotence'
 check "losses of kchaos' producers are traced" says live-captured-clients-clients "22 lost by the scenario's own producers"
+
+check "the stopped node is not called the new leader" lacks first-run 'kafka3 was the leader of payments/2 and available' text
+check "which is named" says first-run 'kafka1 was the leader of payments/2 and available from \+8.22 s on' text
+check "an outage has one error bar" lacks first-run '869 ms ± 329 ms' html
+check "and no cause that took effect after its end" lacks first-run 'effective at \+10.61 s' html
+check "a pause has neither parts nor a cause" says first-run 'ledger, checkout unavailable for under 1 s \+21.0 s'
+check "nor in the write-up" says first-run 'checkout. and .ledger. were unavailable for under 1 s\. ' md
+check "a loss is dated by the fault that dropped most of it" says guide-check-bugs \
+	"29 lost by api: result of send not checked[^✗]* in 'refused writes' \(21 of them\)"
+check "and quoted with an error of that time" says late-outbox '55 lost by enricher[^✗]* Log: [a-z.]*MessageSizeTooLargeError'
+check "an order that could not be compared was not tried" lacks late-outbox 'tried and not found:[^.:]* out of order' text
 [ "$bad" = 0 ]

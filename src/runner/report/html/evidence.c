@@ -210,7 +210,7 @@ static void evidence_write_isr(const struct page *p, const struct window *w)
 /* A shorter outage is a pause: its parts are smaller than the errors of their times. */
 static bool window_has_parts(const struct window *w)
 {
-	return outage_length_ns(&w->outage) >= NS_PER_S;
+	return !outage_is_pause(outage_length_ns(&w->outage));
 }
 
 /* "no quorum → no leader": a bar may lie in any of these stages. */

@@ -201,7 +201,8 @@ void phase_cells_add(struct table *t, const struct findings *f, size_t phase,
 		     enum lang lang)
 {
 	const struct phase_finding *p = &f->phases[phase];
-	size_t from = p->isr_begin.in_sync, to = p->isr_end.in_sync;
+	size_t from = p->isr_begin.in_sync - p->isr_begin.down;
+	size_t to = p->isr_end.in_sync - p->isr_end.down;
 
 	if (!p->begun) {
 		TABLE_ADD(t, "-", "-", phrase_template(MSG_PAGE_DID_NOT_BEGIN, lang), "",
