@@ -38,9 +38,13 @@ static bool exit_is_during(const struct findings *f, const struct exit_finding *
 {
 	for (size_t i = 0; i < f->n_actions; i++) {
 		const struct action_finding *a = &f->actions[i];
+		/* One that consists of other actions is no fault itself. */
+		const struct span s = a->is_fault ? a->in_effect
+						  : (struct span){a->requested_ns,
+								  a->done_ns};
 
-		if (a->traits & traits && x->at_ns >= a->in_effect.from_ns &&
-		    x->at_ns - CLIENT_REACTS_NS <= a->in_effect.to_ns)
+		if (a->traits & traits && x->at_ns >= s.from_ns &&
+		    x->at_ns - CLIENT_REACTS_NS <= s.to_ns)
 			return true;
 	}
 	return false;
@@ -75,14 +79,15 @@ static bool exit_is_from_outside(const struct exit_case *x)
 	return x->exit->from_outside;
 }
 
-/* The process ended at an error that no retry can fix, such as a fatal one of its client, and Docker started it again.
- * That is a way to lose nothing. */
+/* The process ended at an error that no retry can fix, such as a refused commit or a fatal one of its client, and Docker
+ * started it again. That is a way to lose nothing. */
 static bool exit_is_restart_after_refusal(const struct exit_case *x)
 {
 	return x->exit->started_ns != NEVER &&
 	       (log_line_ends_client(x->exit->cause) ||
 		exit_is_during(x->f, x->exit,
-			       ACTION_FAILS_DATABASE | ACTION_REFUSES_WRITES));
+			       ACTION_FAILS_DATABASE | ACTION_REFUSES_WRITES |
+				       ACTION_PAUSES_APPLICATION));
 }
 
 /* The log mentions Kafka, but the database was failing. A client may wrap that error, as in KafkaJSNonRetriableError. */
