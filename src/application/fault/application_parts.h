@@ -15,7 +15,7 @@
 	 "services and programs that are left alone, separated by commas"}
 #define APPLICATION_KEYS \
 	{"evict", FIELD_BOOL, 0, "false", NULL, \
-	 "remove the killed members from their groups at once; needs a capture"}, \
+	 "remove the killed members from their groups; needs a capture"}, \
 	{"also", FIELD_TEXT, 0, NULL, NULL, "further services, which are no clients"}, \
 	APPLICATION_EXCEPT
 /* clang-format on */

@@ -12,7 +12,7 @@ static const struct field restart_application_fields[] = {
 	{"hang", FIELD_DURATION, 0, NULL, NULL,
 	 "how long all brokers are paused before the kill"},
 	{"backlog", FIELD_BOOL, 0, "false", NULL,
-	 "only the readers: pause them for 5 s, and kill each at its next commit"},
+	 "pause the readers for 5 s, and kill each at its next commit"},
 	APPLICATION_KEYS,
 	ACTION_AT,
 	FIELD_END,

@@ -325,10 +325,13 @@ static bool crash_line_continues(const struct text_list *l, size_t i)
 	       log_line_level(l->items[i - 1]) != LINE_HAS_NO_LEVEL;
 }
 
-/* An exception that is logged below another level than ERROR is one that the process has dealt with. */
+/* A trace that is logged below another level than ERROR is one that the process has dealt with. */
 static bool crash_line_is_fatal_exception(const struct text_list *l, size_t i)
 {
-	if (crash_line_continues(l, i) && !str_starts(l->items[i], "Exception in thread"))
+	const bool has_frames = i + 1 < l->len && crash_line_is_frame(l->items[i + 1]);
+
+	if (has_frames && crash_line_continues(l, i) &&
+	    !str_starts(l->items[i], "Exception in thread"))
 		return log_line_level(l->items[i - 1]) == LINE_IS_ERROR;
 	return log_line_is_exception(l->items[i]);
 }

@@ -39,14 +39,14 @@
 	X(B_SCRIPT_NO_ERROR, "{0} printed no error.", "Ошибок в выводе {0} нет.") \
 	X(B_WRITES_STEADY, "Writing to {0} went on", "Запись в {0} продолжалась") \
 	X(B_WRITES_PAUSED, "Writing to {0} paused for {1}", "Запись в {0} прерывалась на {1}") \
-	X(B_WRITES_RESUMED, "Writing to {0} resumed {2} into this step, after an outage of {1}", \
+	X(B_WRITES_RESUMED, "Writing to {0} resumed after {2} (outage: {1})", \
 	  "Запись в {0} возобновилась через {2} после начала шага; простой длился {1}") \
 	X(B_WRITES_STOPPED, "Writing to {0} stopped for {1}", "Запись в {0} остановилась на {1}") \
 	X(B_WRITES_STILL_STOPPED, "Writing to {0} did not resume", "Запись в {0} не возобновилась") \
 	X(B_WRITES_UNSEEN, "Writing to {0} could not be observed all the time", "Запись в {0} удалось наблюдать не всё время") \
 	X(B_READS_STEADY, "The group {0} went on reading", "Группа {0} продолжала читать") \
 	X(B_READS_PAUSED, "The group {0} paused for {1}", "Группа {0} простаивала {1}") \
-	X(B_READS_RESUMED, "The group {0} resumed {2} into this step, after an outage of {1}", \
+	X(B_READS_RESUMED, "The group {0} resumed after {2} (outage: {1})", \
 	  "Группа {0} возобновила чтение через {2} после начала шага; простой длился {1}") \
 	X(B_READS_STOPPED, "The group {0} stalled for {1}", "Группа {0} остановилась на {1}") \
 	X(B_READS_STILL_STOPPED, "The group {0} did not resume", "Группа {0} не возобновила чтение") \

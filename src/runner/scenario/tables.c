@@ -306,9 +306,9 @@ const struct field request_fields[] = {
 	{"id_from", FIELD_TEXT, 0, NULL, NULL,
 	 "for http: JSON member of the response with an id that the server assigns, which is followed, too; `.` is the whole response"},
 	{"drain_quiet", FIELD_DURATION, 0, "60s", NULL,
-	 "with `arrives`: missing ids are lost when nothing has arrived for this time after the last phase"},
+	 "with `arrives`: missing ids are lost after this time without progress at the end"},
 	{"drain_timeout", FIELD_DURATION, 0, "5m", NULL,
-	 "with `arrives`: time limit of this wait; if ids still arrive then, the verdict is inconclusive"},
+	 "with `arrives`: limit of this wait; later ids make the verdict inconclusive"},
 	FIELD_END,
 };
 

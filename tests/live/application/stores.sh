@@ -100,7 +100,7 @@ sessions() {
 	fail_databases
 	check "a reader that hangs after a refused commit fails, although a restart follows" is $rc 1 "$name"
 	check "each has its finding: $(problems False)" test "$(problems False)" = "first:processed-twice second:never-back"
-	check "the hang is dated, and its error quoted" says "since [^;]* in 'sessions expire'.*Log: ERROR the commit failed"
+	check "the hang is dated, and its error quoted" says "since [^;]* in 'sessions expire'.*Log: the commit failed"
 	check "a commit that is one too low is a cause of its own" test "$(problems True)" = first:commit-too-low
 	check "which explains the duplicates" says 'Seen: its commits are one too low'
 	check "and is no lag" test "$(field "$name" '[g["end_lag"] for g in r["watched"] if g["name"] == "billing"]')" = "[0]"

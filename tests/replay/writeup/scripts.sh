@@ -46,7 +46,7 @@ kept_runs --also=course-late-script en.json en.md ru.md en.details en.text en.ht
 late=$kept/reports/course-late-script
 answer() { grep -A2 "^### $2" "$late/$1.md" | grep -qE -- "$3"; } # LANGUAGE QUESTION PATTERN
 check "a script that resumed within the step did so after a pause" \
-	answer en 5c.1 '^\*\*Yes, after a pause.\*\* Writing to .critical_data. resumed [0-9.]+ s into this step, after an outage of 46.33 s; Kafka was not ready for the first 32.8'
+	answer en 5c.1 '^\*\*Yes, after a pause.\*\* Writing to .critical_data. resumed after [0-9.]+ s \(outage: 46.33 s\); Kafka was not ready for the first 32.8'
 check "the details have its records" grep -q 'got 19 records, the first at +224.6' "$late/en.details"
 check "its stall has the reason of its own partition" answer en 5b.1 '^\*\*No\.\*\* Writing to .critical_data. stopped for 46.33 s: a partition had no running leader'
 check "its output is quoted as success, error, success" \
