@@ -128,7 +128,7 @@
 	X(SEEN_FOR_SOME, "{0} ({1} of them)", "{0} (из них {1})") \
 	X(APP_LOW_COMMIT, "commit one too low: {0} commits the offset of the last record that it has read, and gets that record again", \
 	  "смещение на единицу меньше нужного: {0} фиксирует смещение последней прочитанной записи и получает её снова") \
-	X(APP_CHANGE_NEXT_OFFSET, "commit the offset of the next record: offset + 1", "фиксируйте смещение следующей записи: offset + 1") \
+	X(APP_CHANGE_NEXT_OFFSET, "commit the offset of the next record: offset + 1", "фиксируйте смещение следующей записи, на единицу большее") \
 	X(SEEN_NO_ACKS, "it asked for no acknowledgement, and went on sending", "он не запрашивал подтверждений и продолжал отправку") \
 	X(SEEN_LONE_LEADER, "a leader had acknowledged them alone, and then failed", "их подтвердил только лидер, который затем отказал") \
 	X(SEEN_REPEATED, "it sent the same records again, and Kafka stored both copies", "он отправил те же записи снова, и Kafka сохранила обе копии") \

@@ -23,7 +23,7 @@ judge_min_isr() {
 judge_last_replica() {
 	passes
 	says '0 lost'
-	says 'partition refusing'
+	check "$name: the report names the partition that refused writes" grep -q 'partition refusing' <("$KCHAOS" report "$work/$name")
 }
 
 judge_lost_voter() {

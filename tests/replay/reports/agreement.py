@@ -101,7 +101,7 @@ def whole_or_cut(label: str) -> str:
 def compare_rows(r: Reports, name: str, kind: str, bars: list[Bar], is_watched: bool) -> Iterator[str]:
     named = whole_or_cut(f"{kind} {name}") if is_watched else rf"(?!topic )\S+ {re.escape(name)}"
     for where, report, label, scale in (
-            ("the screen", r.short, named if is_watched else rf"{name}[a-z ]*", r"([\d.]+) (s) a column"),
+            ("the screen", r.short, named if is_watched else rf"{name}(?: [a-z ]*)?", r"([\d.]+) (s) a column"),
             ("the text", r.text, f"  {named}", r"one column is ([\d.]+) (s)")):
         row, column = re.search(rf"^{label} +({ROW})", report, re.MULTILINE), re.search(scale, report)
         if where == "the screen" and not column and is_about_application(json.loads(r.results)):
@@ -131,7 +131,7 @@ def compare_longest(r: Reports, name: str) -> Iterator[str]:
     if f"<li>{sentence[1]}.</li>" not in r.page:
         yield f"the page lacks the write-up's conclusion: {sentence[1]}"
     longest = re.search(r"longest outage (.*?)( ±| \()", sentence[1])
-    shown = re.search(rf"^{name}[a-z ]* {ROW}  ~?(.+)$", r.short, re.MULTILINE)
+    shown = re.search(rf"^{name} [a-z ]*{ROW}  ~?(.+)$", r.short, re.MULTILINE)
     if " s a column" not in r.short:
         return  # compare_rows() judges that
     if bool(longest) != bool(shown) or (longest and shown and shown[1] != re.sub(r"^[\d.]+ ms$", "under 1 s", longest[1])):
@@ -155,7 +155,7 @@ def compare_clients(r: Reports, results: dict) -> Iterator[str]:
 def gave_way(line: str, results: dict) -> bool:
     """The screen of a pass leaves outages, and what the rows of the cluster show, to its timeline. An action never gives way."""
     details = (r"unavailable for|no answer from|became the active controller|in sync again"
-               r"|^group \S+ lost a member|^\d+ commits? of \S+ failed")
+               r"|^group \S+ lost a member|^a member left group|^\d+ commits? of \S+ failed")
     return results["verdict"] == "pass" and bool(re.search(details, line))
 
 

@@ -79,7 +79,7 @@ def compare_phases(screen: str, page: str, writeup: str, results: dict[str, Any]
     column = re.search(r"([\d.]+) s a column", screen)
     for i, case in cases(results, plan):
         name = case.workload["name"]
-        row = re.search(rf"^{re.escape(name)}[a-z ]* +([^a-z ]\S*)", screen, re.MULTILINE)
+        row = re.search(rf"^{re.escape(name)} [a-z ]*([^a-z ]\S*)", screen, re.MULTILINE)
         has_no_room = not column and results.get("application")
         if not ((row and column) or has_no_room) or i >= min(len(on_page), len(in_writeup)):
             yield f"{name} in phase {i + 1}: a report lacks it"

@@ -14,12 +14,22 @@ void client_set_doubt(struct application_client *c, struct message why)
 	c->doubt = why;
 }
 
+/* Its writes and its commits are judged one after the other, and the first absence is told. */
 static void client_set_gone(struct application_client *c, struct span absence,
 			    struct message why)
 {
 	c->comeback = COMEBACK_NO;
 	if (!client_has_problem(c, PROBLEM_NEVER_BACK))
 		client_add_problem(c, PROBLEM_NEVER_BACK, 0, why)->absence = absence;
+	for (size_t i = 0; i < c->n_problems; i++) {
+		struct client_problem *p = &c->problems[i];
+
+		if (p->kind == PROBLEM_NEVER_BACK &&
+		    absence.to_ns <= p->absence.from_ns) {
+			p->text = why;
+			p->absence = absence;
+		}
+	}
 }
 
 /* The longest time that the client was idle without a fault. */
