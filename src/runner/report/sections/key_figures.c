@@ -65,11 +65,12 @@ struct sentences story_figures(const struct verdicts *v)
 /* Its name is the expectation, which must not read as what was found. */
 static void key_figure_add_failure(const struct report *r, const struct figure *x)
 {
-	key_figure_add(r, MESSAGE(FIGURE_EXPECTED, x->what),
-		       x->text.id == MSG_FIGURE_NOT_MET
-			       ? x->text
-			       : MESSAGE(FIGURE_OBSERVED, x->text),
-		       MESSAGE_NONE, STYLE_BAD);
+	const struct message expected = MESSAGE(FIGURE_EXPECTED, x->what);
+	struct message observed = x->text;
+
+	if (observed.id != MSG_FIGURE_NOT_MET)
+		observed = MESSAGE(FIGURE_OBSERVED, observed);
+	key_figure_add(r, expected, observed, MESSAGE_NONE, STYLE_BAD);
 }
 
 static void key_figures_add_summary(const struct report *r)

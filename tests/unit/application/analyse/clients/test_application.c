@@ -1043,8 +1043,10 @@ static struct event task_events[5];
 
 static void add_engine_event(char *word, double at_s)
 {
-	task_events[run.timeline.len++] = (struct event){
-		.kind = EVENT_ENGINE, .at_ns = AT(at_s), .node = api_id, .name = word};
+	struct event *ev = &task_events[run.timeline.len++];
+
+	*ev = (struct event){.kind = EVENT_ENGINE, .at_ns = AT(at_s), .node = api_id};
+	ev->name = word;
 }
 
 /* `service` nullptr: not recorded, as in older runs. */
