@@ -164,7 +164,8 @@ void client_waits_update(struct client_waits *c, const struct live_traffic *t,
 			client_waits_note_rare_commits(c, &t->clients[i]);
 		client_waits_note(c, &t->clients[i], i, AWAITED_WRITE);
 		client_waits_note(c, &t->clients[i], i, AWAITED_FETCH);
-		client_waits_note_input(c, &t->clients[i], i, w);
+		if (w)
+			client_waits_note_input(c, &t->clients[i], i, w);
 	}
 	for (size_t i = 0; w && i < w->n_groups; i++) {
 		const struct watched_group *g = &w->groups[i];
