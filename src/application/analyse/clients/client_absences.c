@@ -434,7 +434,7 @@ static struct span outage_next_part(const struct absence_case *x)
 {
 	const struct span down = client_last_downtime(x->f, x->c,
 						      x->span.to_ns + RESTART_STEPS_NS);
-	const int64_t from_ns = ns_max(down.to_ns, x->span.to_ns);
+	const int64_t from_ns = ns_min(ns_max(down.to_ns, x->span.to_ns), x->f->end_ns);
 
 	return (struct span){
 		from_ns, client_next_touched_ns(x->f, x->c, from_ns + RESTART_STEPS_NS)};

@@ -1039,7 +1039,7 @@ LOOP_TEST(the_reader_of_a_retry_topic_may_sleep_for_its_poll_interval, 2)
 
 /* ---- a task of Connect, whose worker `api` is killed at 50 s while the worker `worker` goes on ---- */
 
-static struct event task_events[5];
+static struct event *const task_events = (struct event[5]){};
 
 static void add_engine_event(char *word, double at_s)
 {
