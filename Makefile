@@ -352,13 +352,14 @@ compile_commands.json: FORCE $(RDKAFKA:%=%/libs) ## for clangd and clang-tidy
 	$(Q)tests/support/tools/compdb '$(subst ','\'',$(CC) $(filter-out -Werror,$(CFLAGS_ALL)) -Itests/support/kit)' $(filter %.c,$(CFILES)) > $@
 
 TIDY     = $(MALLOC) $(call llvm,clang-tidy) --quiet -p .
-# Analyzers that follow each path take seconds for a file, so they read only the sources that changed last.
+# The analyzers read new code. Those that follow each path take seconds for a file, so they read only the newest of it.
 NEWEST  ?= 150
-SLOW     = $(if $(filter-out all,$(NEWEST)),--newest $(NEWEST))
+CHANGED  = $(if $(filter-out all,$(NEWEST)),--changed)
+SLOW     = $(CHANGED:%=% --newest $(NEWEST))
 # analyse NAME,COMMAND : runs COMMAND for each file that follows, unless it has passed in this build tree as it is
 analyse  = tests/support/tools/lint_changed.py --stamps $(BUILD)/$(1) --run "$(2)"
-tidy: compile_commands.json             ## clang-tidy on src/; its analyzer reads the NEWEST (150) changed sources, or with NEWEST=all each
-	$(Q)$(call analyse,tidy,$(TIDY) --checks=-clang-analyzer-*) $(ALLSRC)
+tidy: compile_commands.json             ## clang-tidy on the changed sources, its analyzer on the NEWEST (150) of them; NEWEST=all: on each source
+	$(Q)$(call analyse,tidy,$(TIDY) --checks=-clang-analyzer-*) $(CHANGED) $(ALLSRC)
 	$(Q)$(call analyse,analyzer,$(TIDY)) $(SLOW) $(ALLSRC)
 
 # lint CHECK,COMMAND : runs COMMAND with the files of a check, if it has any; see tests/support/tools/lint-files
@@ -368,7 +369,7 @@ libraries = tests/data/applications/libraries.sh build/libraries $(1) >/dev/null
 
 TIDY_TESTS = $(TIDY) --header-filter='$$(printf '%s|' $$files)src/.*'
 tidy-tests: compile_commands.json       ## the same on the C files under tests/, but for the old ones
-	$(Q)$(call lint,c-tests,grep '\.c$$' | xargs $(call analyse,tidy,$(TIDY_TESTS) --checks=-clang-analyzer-*))
+	$(Q)$(call lint,c-tests,grep '\.c$$' | xargs $(call analyse,tidy,$(TIDY_TESTS) --checks=-clang-analyzer-*) $(CHANGED))
 	$(Q)$(call lint,c-tests,grep '\.c$$' | xargs $(call analyse,analyzer,$(TIDY_TESTS)) $(SLOW))
 
 # cppcheck 2.10 takes the colons of _Generic for those of a conditional. With -D alone, it would try no other #if.

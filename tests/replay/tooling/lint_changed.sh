@@ -22,7 +22,7 @@ reads() {
 }
 
 # newest TEXT N FILES : in a new build tree
-newest() { rm -rf "$work/stamps" && reads "$1" "$3" --newest "$2"; }
+newest() { rm -rf "$work/stamps" && reads "$1" "$3" --changed --newest "$2"; }
 
 # ---- what has passed in the build tree ----
 
@@ -58,7 +58,10 @@ echo more >>src/moved/a.c
 newest "what is not committed is newer" 1 src/moved/a.c
 echo new >src/other/new.c
 newest "and so is a file that is not added" 2 "src/moved/a.c src/other/new.c"
+echo '#include "table.h"' >src/other/new.c && commit
+echo more >>src/other/table.h
+newest "a changed header is read with a source that includes it" 1 src/other/new.c
 git clone -q --depth 1 "file://$PWD" "$work/shallow" && cd "$work/shallow" || exit 3
-newest "in a shallow clone each file is new" 9 "src/moved/a.c src/other/b.c"
+newest "in a shallow clone each file is new" 9 "src/moved/a.c src/other/b.c src/other/new.c"
 newest "and the limit holds" 1 src/moved/a.c
 exit "$bad"

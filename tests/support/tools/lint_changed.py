@@ -49,11 +49,16 @@ def inputs_of(source: Path) -> list[Path]:
     return sorted(path for path in found if path.parent == source.parent or not is_table(path)) + settings
 
 
-def newest(sources: list[Path], most: int, name: str) -> list[Path]:
-    """Without a history, each source counts as changed."""
+def changed_first(sources: list[Path]) -> list[Path]:
+    """A changed header is read with one source that includes it. Without a history, each source counts as changed."""
     lines = subprocess.run([sys.executable, CHANGES], stdout=subprocess.PIPE, text=True, check=True).stdout.splitlines()
-    known = set(sources)
-    changed = [path for path in dict.fromkeys(map(Path, lines)) if path in known] if lines else sources
+    if not lines:
+        return sources
+    reader_of = {header: source for source in reversed(sources) for header in included_by(source)} | {source: source for source in sources}
+    return list(dict.fromkeys(reader_of[path] for path in map(Path, lines) if path in reader_of))
+
+
+def newest(changed: list[Path], most: int, name: str) -> list[Path]:
     if len(changed) > most:
         print(f"lint: {name} reads the newest {most} of {len(changed)} changed sources; NEWEST={len(changed)} takes them all", flush=True)
     return changed[:most]
@@ -77,10 +82,13 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--run", required=True, metavar="COMMAND", help="gets a file as its last argument")
     parser.add_argument("--stamps", required=True, type=Path, metavar="FOLDER", help="remembers the files that have passed")
-    parser.add_argument("--newest", type=int, metavar="N", help="take only the sources that changed last, at most N")
+    parser.add_argument("--changed", action="store_true", help="take only the sources that the last commits have changed")
+    parser.add_argument("--newest", type=int, metavar="N", help="and of these only the newest N")
     parser.add_argument("sources", nargs="*", type=Path)
     arguments = parser.parse_args()
     sources = arguments.sources
+    if arguments.changed:
+        sources = changed_first(sources)
     if arguments.newest is not None:
         sources = newest(sources, arguments.newest, arguments.stamps.name)
     with ThreadPoolExecutor(os.cpu_count()) as pool:
