@@ -35,12 +35,31 @@ static uint32_t place_whole_from(const struct place *p, int times,
 	return (uint32_t)from;
 }
 
+static void stage_note_seen(struct stage_plan *s, const struct place *p,
+			    const struct sent_requests *sent)
+{
+	uint32_t from = 0;
+
+	s->seen_from = s->seen_until = 0;
+	for (uint32_t seq = 0; seq < sent->len; seq++) {
+		if (!sent->at[seq].is_accepted)
+			continue;
+		if (!p->reader.counts[seq]) {
+			from = seq + 1;
+		} else if (seq + 1 - from > s->seen_until - s->seen_from) {
+			s->seen_from = from;
+			s->seen_until = seq + 1;
+		}
+	}
+}
+
 void stage_set_role(struct stage_plan *s, enum stage_role role, const struct place *seen,
 		    const struct sent_requests *sent)
 {
 	if (!s->is_role_given)
 		s->role = role;
 	s->whole_from = place_whole_from(seen, s->times, sent);
+	stage_note_seen(s, seen, sent);
 	s->has_identical_copies = 2 * seen->reader.identical_copies >
 				  place_count_ids(seen);
 }

@@ -12,8 +12,8 @@
 	  "в нескольких местах нет идентификаторов, которые отложил лишь один читатель; проверьте места по одному через --arrives") \
 	X(ARRIVAL_MAY_WAIT, "ids that {0} lacks are still in the table before it; if that is no outbox, give it `role: keeps`, or else a longer `drain_quiet`", \
 	  "идентификаторы, которых нет на этапе «{0}», ещё лежат в таблице перед ним; если это не таблица исходящих, укажите для неё `role: keeps`, иначе увеличьте `drain_quiet`") \
-	X(ARRIVAL_PURGED, "{0} lacks its oldest ids; if it deletes them by design, give this stage `role: passes-on`, or else `role: keeps`", \
-	  "на этапе «{0}» нет самых старых идентификаторов; если они удаляются намеренно, укажите для этапа `role: passes-on`, иначе `role: keeps`") \
+	X(ARRIVAL_PURGED, "{0} lacks early ids; if it deletes them by design, give this stage `role: passes-on`, or else `role: keeps`", \
+	  "на этапе «{0}» нет ранних идентификаторов; если они удаляются намеренно, укажите для этапа `role: passes-on`, иначе `role: keeps`") \
 	X(ARRIVAL_REPLAYED, "{0} has more copies of the first ids than of the last ones, as after a replay; give that stage its `times`", \
 	  "{0}: у первых идентификаторов больше копий, чем у последних, как после повторного чтения; задайте этому этапу `times`") \
 	X(ARRIVAL_UNPROVEN_LETTERS, "missing ids are in topic {0}, but nothing proves that it holds dead letters; if it does, list it under `dead_letters`", \
@@ -101,6 +101,8 @@
 	  "на этапе «{0}» не хватает идентификаторов, но этот топик был удалён и создан заново") \
 	X(ARRIVAL_BUSY, "the last ids are missing in {0}, which still got other data when the wait ended; raise `drain_quiet`", \
 	  "на этапе «{0}» нет последних идентификаторов, но к концу ожидания туда ещё поступали другие данные; увеличьте `drain_quiet`") \
+	X(ARRIVAL_MAY_BE_HELD, "the last ids have not reached {0}, and may still wait in the application; if it sends them later, raise `drain_quiet`", \
+	  "последние идентификаторы не дошли до этапа «{0}» и, возможно, ещё ждут в приложении; если оно отправляет их позже, увеличьте `drain_quiet`") \
 	X(ARRIVAL_OLD_BACKLOG, "a reader stopped at the poison record before it had worked off the ids of earlier faults; use --skip poison", \
 	  "читатель остановился на неразборчивой записи, не обработав идентификаторы прежних отказов; укажите --skip poison") \
 	X(ARRIVAL_BEFORE_START, "{0} sent before the reader had started {0:is|are} missing, and not judged; auto.offset.reset=earliest would read {0:it|them}", \

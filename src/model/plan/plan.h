@@ -131,6 +131,8 @@ struct stage_plan {
 	/* Before the first fault it lacked earlier requests than this one, as behind a reader that begins at the end.
 	 * UINT32_MAX: no id was seen there. */
 	uint32_t whole_from;
+	/* The longest row of accepted requests that it had then; the end is not included. */
+	uint32_t seen_from, seen_until;
 	/* how many stages lie between it and the one that it follows (path.h) */
 	int skips;
 	/* The run has found it, but `skips` or `times` are not fit for a scenario. Not recorded. */

@@ -83,6 +83,8 @@ static const struct json_member stage_rows[] = {
 	ENUM_OPTIONAL("role", struct stage_plan, role, stage_role_names),
 	MEMBER_OPTIONAL(BOOL, struct stage_plan, is_role_given),
 	MEMBER_OPTIONAL(UINT32, struct stage_plan, whole_from),
+	MEMBER_OPTIONAL(UINT32, struct stage_plan, seen_from),
+	MEMBER_OPTIONAL(UINT32, struct stage_plan, seen_until),
 	MEMBER_OPTIONAL(BOOL, struct stage_plan, has_identical_copies),
 	MEMBER_OPTIONAL(BOOL, struct stage_plan, is_unplaced),
 	MEMBER_OPTIONAL(BOOL, struct stage_plan, has_aliases),

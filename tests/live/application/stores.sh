@@ -106,6 +106,17 @@ sessions() {
 	check "and is no lag" test "$(field "$name" '[g["end_lag"] for g in r["watched"] if g["name"] == "billing"]')" = "[0]"
 }
 
+held() {
+	live prepare_stores "$name" 'api.py late' 'worker.py billing retry invoices clean-up'
+	live request_instead "$work/$name-project/databases.yaml"
+	fail_databases
+	check "ids that wait in the writer, and rows that a job deletes, are not lost" is $rc 4 "$name"
+	check "none is counted" test "$(field "$name" 'r["arrivals"][0]["lost"]')" = 0
+	check "although the topic lacks three, and the table more" test "$(field "$name" \
+		'[min(a["accepted"] - s["found"], 4) for a in r["arrivals"] for s in a["stages"]]')" = "[3, 4]"
+	check "the verdict names the table, and the way out" says 'INCONCLUSIVE table invoices lacks early ids.*role: keeps'
+}
+
 prepare_tls() {
 	local login='"security.protocol": "SASL_SSL", "sasl.mechanism": "PLAIN", "sasl.username": "alice", "sasl.password": "alice-secret"'
 	prepare_stores "$name" 'api.py careful' 'worker.py billing retry invoices' \
@@ -122,7 +133,7 @@ tls() {
 	check "which names what TLS hides" says 'PASS .*recovered.* had nothing to judge.*not checked: .*TLS traffic'
 }
 
-cases=${CASES:-second-group,branches,unseen-reader,dead-letters,emptied,two-records,sessions,tls}
+cases=${CASES:-second-group,branches,unseen-reader,dead-letters,emptied,two-records,sessions,held,tls}
 for name in ${cases//,/ }; do
 	"${name//-/_}"
 	live check "$name: nothing is left" nothing_left

@@ -17,6 +17,11 @@ replay_instead() {
 	sed -i 's/- fail-database: .*/- replay/; s/name: database fails/name: replay/; /- wait: 3s/d; /- heal/d; $a\  - idempotent: all' "$1"
 }
 
+# request_instead SCENARIO : the ids go to the first service, and there is no poison record.
+request_instead() {
+	sed -i 's/ask: record/ask: http/; s,topic: orders,url: http://first:8080/\n    method: POST\n    status: 201,; /name: poison record/,/for: 2s/d' "$1"
+}
+
 # expire_instead SCENARIO : its database does not fail; the sessions of its readers expire, and then they are restarted.
 expire_instead() {
 	sed -i 's/- fail-database: .*/- expire-sessions/; s/name: database fails/name: sessions expire/; /- wait: 3s/d; /- heal/d; s/timeout: 52s/timeout: 62s/

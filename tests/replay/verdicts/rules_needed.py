@@ -359,6 +359,11 @@ def stage_is_busy(run):
     run.change_reading(1, grown=5)
 
 
+@edit(prevents=LOST)
+def id_may_wait_in_writer(run):
+    lose(run, -1, stages=(0, 1))
+
+
 # ---- other runs ----
 
 @edit(prevents=LOST)

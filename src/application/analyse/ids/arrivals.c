@@ -203,6 +203,22 @@ static bool stage_is_due_to_have_ids(const struct id_lookup *t, size_t stage)
 	       (s->kind == STAGE_TABLE && !t->f->n_exits);
 }
 
+/* The stage lacks an id that it had before the first fault, and has kept an older one. So any row may be deleted. */
+static bool stage_deletes_any_row(const struct id_lookup *t, size_t stage)
+{
+	const struct stage_plan *s = &t->plan->arrives[stage];
+
+	for (size_t i = 0; i < t->requests->len; i++) {
+		const struct scheduled_record *r = &t->requests->items[i];
+
+		if (r->seq >= s->seen_from && r->seq < s->seen_until &&
+		    r->outcome == OUTCOME_ACKED && !t->counts[r->seq][stage] &&
+		    r->sent_ns > t->first_sent_ns[stage])
+			return true;
+	}
+	return false;
+}
+
 /* An outbox or a table of jobs that is cleaned once a minute still had its rows before the first fault. Without a role, any row may be deleted. */
 static int64_t stage_purged_ns(const struct id_lookup *t, size_t stage)
 {
@@ -211,6 +227,8 @@ static int64_t stage_purged_ns(const struct id_lookup *t, size_t stage)
 
 	if (s->is_role_given || s->kind != STAGE_TABLE || stage_store_has_died(t, stage))
 		return 0;
+	if (stage_deletes_any_row(t, stage))
+		return INT64_MAX;
 	if (!stage_may_be_outbox(t->plan, stage))
 		return s->role == STAGE_KEEPS && t->first_sent_ns[stage] != INT64_MAX
 			       ? t->first_sent_ns[stage]

@@ -190,7 +190,7 @@ static bool topic_was_recreated(const struct missing_id_case *x)
 	return x->r->sent_ns < x->t->recreated_ns[x->stage];
 }
 
-/* The table lacks just its oldest ids, as an outbox does that is cleaned once a minute. */
+/* The table lacks its oldest ids, as an outbox does that is cleaned once a minute, or others that it once had. */
 static bool table_may_be_purged(const struct missing_id_case *x)
 {
 	return request_may_be_purged(x->t, x->r, x->stage);
@@ -208,6 +208,13 @@ static bool stage_is_busy(const struct missing_id_case *x)
 	const struct event *ev = x->t->events[x->stage];
 
 	return ev && ev->foreign > 0 && id_is_among_last(x);
+}
+
+/* No later id has overtaken it. The application may collect records until it has enough for a batch. */
+static bool id_may_wait_in_writer(const struct missing_id_case *x)
+{
+	return x->t->plan->ask != OPERATION_RECORD && !stage_may_need_reader(x) &&
+	       id_is_among_last(x);
 }
 
 /* The table before the topic still has the row of an accepted request, and may be an outbox that tries again later. */
@@ -261,6 +268,8 @@ static const struct missing_id_rule missing_id_rules[] = {
 	 CODE_STAGE_UNREAD, MSG_ARRIVAL_COMPACTED},
 	{RULE(stage_is_busy, "documents-mongo-correct, edited"), FATE_EXCUSED,
 	 CODE_NOT_DRAINED, MSG_ARRIVAL_BUSY},
+	{RULE(id_may_wait_in_writer, "documents-mongo-correct, edited"), FATE_EXCUSED,
+	 CODE_NOT_DRAINED, MSG_ARRIVAL_MAY_BE_HELD},
 	{RULE(row_may_await_retry, "late-outbox"), FATE_EXCUSED, CODE_ROLE_UNKNOWN,
 	 MSG_ARRIVAL_MAY_WAIT},
 	{RULE(id_may_wait_in_other_kafka, "documents-mongo-correct, edited"),

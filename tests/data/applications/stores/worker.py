@@ -14,6 +14,7 @@ import pymysql
 
 KAFKA = {"bootstrap.servers": "kafka:9092", "reconnect.backoff.max.ms": 1000, **json.loads(os.environ.get("KAFKA", "{}"))}
 connections = {}
+orders = []
 
 
 def postgres(statement, order):
@@ -29,7 +30,15 @@ def mariadb(statement, value):
     connections["mariadb"].cursor().execute(statement, [value])
 
 
+def clean_up(order):
+    """Deletes every tenth invoice, a hundred orders later."""
+    orders.append(order)
+    if len(orders) > 100 and len(orders) % 10 == 5:
+        postgres("delete from invoices where id = :id", orders[-100])
+
+
 STEPS = {
+    "clean-up": clean_up,
     "invoices": lambda order: postgres("insert into invoices values (:id) on conflict do nothing", order),
     "documents": lambda order: postgres("insert into documents values (lo_from_bytea(0, convert_to(:id, 'UTF8')))", order),
     "events": lambda order: postgres("insert into events values (jsonb_build_object('order', upper(:id)))", order),

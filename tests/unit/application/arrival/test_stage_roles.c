@@ -51,6 +51,15 @@ LOOP_TEST(a_table_passes_on_if_it_lacks_what_the_next_stage_has, ARRAY_LEN(roles
 	ck_assert_int_eq(arrival.warnings.len > 0, roles[_i].warns);
 }
 
+TEST(the_longest_row_of_ids_is_noted_as_seen)
+{
+	decide("02", "12", "table a (keeps) → table b (keeps)");
+	ck_assert_uint_eq(arrival.plan->arrives[0].seen_from, 0);
+	ck_assert_uint_eq(arrival.plan->arrives[0].seen_until, 1);
+	ck_assert_uint_eq(arrival.plan->arrives[1].seen_from, 1);
+	ck_assert_uint_eq(arrival.plan->arrives[1].seen_until, 3);
+}
+
 TEST(the_scenario_has_the_last_word)
 {
 	arrival.plan->arrives[0].role = STAGE_PASSES_ON;
