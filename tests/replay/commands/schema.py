@@ -4,7 +4,6 @@
     schema.py KCHAOS GOOD... -- BAD...
     schema.py --stream KCHAOS FILE RUN      what `kchaos run --json` printed, of the run directory RUN
     schema.py --answer KCHAOS WHAT FILE...  what a command printed, against `kchaos schema WHAT`
-    schema.py --reference KCHAOS PAGE       prints the members of results.json that PAGE of docs/ has, as Markdown
 
 Good files must pass both. Of bad ones the schema may pass what only the whole file, or the cluster, tells; but what it
 refuses, kchaos must refuse; and of single faults planted in good files it must see most.
@@ -17,7 +16,6 @@ import re
 import subprocess
 import sys
 import tempfile
-from typing import Any
 
 import drawn
 import jsonschema
@@ -245,48 +243,7 @@ def machine(kchaos, runs):
     report(not results.is_valid(without), "results without a member are refused")
 
 
-def type_name(schema: dict[str, Any], elsewhere: dict[str, str]) -> str:
-    """A member's type in words, with a link to the object it names; `elsewhere` has the pages of those on another one."""
-    if "anyOf" in schema:
-        return type_name(schema["anyOf"][0], elsewhere) + " or null"
-    if "$ref" in schema:
-        name = schema["$ref"].rsplit("/", 1)[1]
-        return f"[{name}]({elsewhere.get(name, '')}#{name})"
-    if schema.get("type") == "array":
-        return "list of " + type_name(schema["items"], elsewhere).replace("list of", "lists of", 1)
-    kind: str = schema.get("type", "object")
-    return "text" if kind == "string" else kind
-
-
-def objects_in(name: str, objects: dict[str, Any]) -> set[str]:
-    """This object, and all that are part of it."""
-    parts = re.findall(r"#/\$defs/(\w+)", json.dumps(objects[name]))
-    return {name}.union(*(objects_in(part, objects) for part in parts))
-
-
-def reference(kchaos: str, page: str) -> None:
-    """A table for each object of results.json that the page has."""
-    schema = json.loads(subprocess.run([kchaos, "schema", "results"], capture_output=True, check=True).stdout)
-    objects = {"The file": schema, **schema["$defs"]}
-    pages = dict.fromkeys(objects, "results.md")
-    for root in ("arrival", "replacement", "program", "watched", "application", "capture"):
-        pages |= dict.fromkeys(objects_in(root, objects), "results-application.md")
-    pages |= dict.fromkeys(objects_in("workload", objects), "results-workloads.md")
-    pages |= dict.fromkeys(objects_in("cluster", objects), "results-cluster.md")
-    elsewhere = {name: other for name, other in pages.items() if other != page}
-    for name, of in objects.items():
-        if name in elsewhere:
-            continue
-        print(f"\n## {name}\n\n| member | type | meaning |\n| --- | --- | --- |")
-        for member, value in of["properties"].items():
-            optional = "" if member in of["required"] else ", optional"
-            print(f"| `{member}` | {type_name(value, elsewhere)}{optional} | {value.get('description', '')} |".replace("  |", " |"))
-
-
 def main():
-    if sys.argv[1] == "--reference":
-        reference(sys.argv[2], sys.argv[3])
-        return 0
     if sys.argv[1] == "--stream":
         stream(*sys.argv[2:])
         return 1 if failed else 0

@@ -1,7 +1,7 @@
 /*
  * results.h - the tables of results.json.
  *
- * report_json() writes the file by them; `kchaos schema results` and docs/reference/results.md are made of them.
+ * report_json() writes the file by them; `kchaos schema results` is made of them.
  * A new value is a row here. Names and meanings are a promise to users (docs/reference/compatibility.md).
  */
 #ifndef REPORT_JSON_RESULTS_H

@@ -2,7 +2,7 @@
  * json_table.h - JSON objects as tables: a row for each member, with its name, its value and its meaning.
  *
  * results.json and what commands print with --json are written by these tables, and their JSON
- * Schemas (help/schema.h) are made of them, with the reference in docs/reference/results.md. Files that kchaos
+ * Schemas (help/schema.h) are made of them. Files that kchaos
  * reads back have tables of another kind, which leave out what is absent: record/json_layout.h.
  *
  * Owner: const tables; the caller owns what is returned. Threads: any. Fails: only without memory.
