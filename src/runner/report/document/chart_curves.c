@@ -201,10 +201,11 @@ static void curve_draw_line(const struct canvas *c, const struct curve_scale *s,
 			    const struct curve *curve, enum curve_value which)
 {
 	bool is_due = which == CURVE_DUE, is_joined = false;
+	const double width = is_due ? 1.2 : curve->width;
 
 	strbuf_addf(c->out,
 		    "\n<path class=\"kp-%s\" stroke=\"%s\" stroke-width=\"%.1f\" d=\"",
-		    is_due ? "due" : "curve", curve->ink, is_due ? 1.2 : curve->width);
+		    is_due ? "due" : "curve", curve->ink, width);
 	for (const struct curve_point *p = curve->points; p < curve->points + curve->len;
 	     p++) {
 		if (p->value[which] >= 0)

@@ -27,7 +27,9 @@ static int picture_char_width(uint32_t c)
 			return 92;
 	if (c >= 0x430 && c <= 0x451)
 		return 65;
-	return utf8_width(c) == 0 ? 0 : utf8_width(c) == 2 ? 130 : 110;
+	if (utf8_width(c) == 0)
+		return 0;
+	return utf8_width(c) == 2 ? 130 : 110;
 }
 
 static int picture_span_width(const char *text, size_t len, enum picture_font font)
@@ -93,9 +95,10 @@ int draw_text(struct strbuf *out, struct text_place p, const char *text)
 	int width = picture_text_width(fitted, p.font);
 
 	strbuf_addf(out, "<text x=\"%d\" y=\"%d\"", p.x, p.y);
-	if (p.font || p.look)
-		strbuf_addf(out, " class=\"%s%s%s\"", fonts[p.font],
-			    p.font && p.look ? " " : "", p.look ? p.look : "");
+	if (p.font && p.look)
+		strbuf_addf(out, " class=\"%s %s\"", fonts[p.font], p.look);
+	else if (p.font || p.look)
+		strbuf_addf(out, " class=\"%s\"", p.look ? p.look : fonts[p.font]);
 	strbuf_addch(out, '>');
 	xml_text(out, fitted);
 	strbuf_addstr(out, "</text>");
