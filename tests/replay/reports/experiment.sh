@@ -49,6 +49,7 @@ check "losses of kchaos' producers are traced" says live-captured-clients-client
 check "the stopped node is not called the new leader" lacks first-run 'kafka3 was the leader of payments/2 and available' text
 check "which is named" says first-run 'kafka1 was the leader of payments/2 and available from \+8.22 s on' text
 check "an expectation has the error bar of its outage" says first-run '869 ms ± 466 ms \(ledger, payments/2' html
+check "which has no other" lacks first-run '869 ms ± [^4]' html
 check "and no cause that took effect after its end" lacks first-run 'effective at \+10.61 s' html
 check "a pause has neither parts nor a cause" says first-run 'ledger, checkout unavailable for under 1 s \+21.0 s'
 check "nor in the write-up" says first-run 'checkout. and .ledger. were unavailable for under 1 s\. ' md

@@ -400,7 +400,6 @@ struct longest setbacks_whole(const struct findings *f, const struct setbacks *s
 struct message message_outage_part(const struct longest *part,
 				   const struct longest *whole)
 {
-	/* One outage has one error bar, also where the end of a phase cuts that. */
 	if (strcmp(DURATION_TEXT(part->ns), DURATION_TEXT(whole->ns)) == 0)
 		return message_outage(whole->ns, whole->bar_ns, OUTAGE_WITH_BAR);
 	return MESSAGE(OUTAGE_PART,

@@ -107,18 +107,20 @@ static int64_t time_overlap_ns(int64_t a_from, int64_t a_to, int64_t b_from, int
 	return to > from ? to - from : 0;
 }
 
-/* The part of a window within [from, to): its length and half the width of its uncertainty. */
+/* The part of a window within [from, to): its length and half the width of its uncertainty. A whole one keeps its own error bar. */
 static struct longest clipped(const struct window *w, int64_t from, int64_t to)
 {
 	int64_t most = time_overlap_ns(w->outage.from_ns, w->outage.to_ns, from, to);
 	int64_t least = time_overlap_ns(w->outage.from_latest_ns,
 					w->outage.to_earliest_ns, from, to);
+	int64_t ns = time_overlap_ns(outage_start_ns(&w->outage),
+				     outage_end_ns(&w->outage), from, to);
+	bool is_whole = ns == outage_length_ns(&w->outage);
 
-	return (struct longest){.ns = time_overlap_ns(outage_start_ns(&w->outage),
-						      outage_end_ns(&w->outage), from,
-						      to),
-				.bar_ns = (most - least) / 2,
-				.window = w};
+	return (struct longest){
+		.ns = ns,
+		.bar_ns = is_whole ? outage_bar_ns(&w->outage) : (most - least) / 2,
+		.window = w};
 }
 
 struct longest findings_longest(const struct workload_finding *w, int32_t partition,
