@@ -447,6 +447,7 @@ int64_t state_end_ns(const struct state_history *c, const struct state_interval 
 		if (end == NEVER || x->from_ns - end > FLICKER_NS)
 			break;
 		if (x->state == m->state && x->node == m->node &&
+		    x->coordinator_partition == m->coordinator_partition &&
 		    (m->state != STATE_SERVES || x->silent == m->silent))
 			end = state_interval_end_ns(c, x);
 	}
