@@ -1,12 +1,13 @@
 #!/bin/bash
-# The results of every kept run agree with what it recorded, by the checker in tests/generated/random; the checker finds wrong
-# results that are planted; generated scenarios are valid, and the same for the same seed.
+# The results and sentences of every kept run agree with what it recorded, by the checker in tests/generated/random; the checker
+# finds wrong ones that are planted; generated scenarios are valid, and the same for the same seed.
 # First: the checker reads all that the kept runs recorded.
 # shellcheck source=tests/replay/lib/kept_lib.sh
 . "$(dirname "$0")/../lib/kept_lib.sh"
 generate() { python3 tests/generated/random/generate.py "$@"; }
 
 python3 tests/replay/verdicts/recount.py || bad=1
+python3 tests/replay/verdicts/sentences.py || bad=1
 python3 tests/replay/verdicts/wrong_results.py || bad=1
 
 are_valid() {
