@@ -165,23 +165,29 @@ static bool deploy_has_new_group(const struct deployed_reader *x)
 
 static int deploy_await_join(struct deployed_reader *x, int64_t until_ns, struct err *e)
 {
-	const char *why = NULL;
+	while (x->is_doubled) {
+		const struct group_census now = deploy_count_members(x);
+		const char *why;
+		bool first_runs;
 
-	while (x->is_doubled && !x->has_joined && !why) {
-		struct group_census now = deploy_count_members(x);
-
-		if (now.members > x->before.members && !now.is_rebalancing)
-			x->has_joined = true;
-		else if (second_instance_has_ended(x->ctx->cluster, x->service))
-			why = "it ended by itself";
-		else if (clock_now(x->ctx->clock) > until_ns ||
-			 (deploy_has_new_group(x) && !now.is_rebalancing))
-			why = "it did not join the groups of the first";
-		else if (deploy_sleep(x->ctx, DEPLOY_LOOK_NS, e) < 0)
+		x->has_joined = now.members > x->before.members && !now.is_rebalancing;
+		if (x->has_joined)
+			break;
+		if (node_process_runs(x->ctx->cluster, x->service, &first_runs, e) < 0)
+			return -1;
+		why = second_instance_failure((struct instance_wait){
+			.has_second_ended = second_instance_has_ended(x->ctx->cluster,
+								      x->service),
+			.has_first_ended = !first_runs,
+			.has_own_group = deploy_has_new_group(x) && !now.is_rebalancing,
+			.is_overdue = clock_now(x->ctx->clock) > until_ns});
+		if (why) {
+			deploy_note_single(x->ctx, x->service->name, why);
+			break;
+		}
+		if (deploy_sleep(x->ctx, DEPLOY_LOOK_NS, e) < 0)
 			return -1;
 	}
-	if (why)
-		deploy_note_single(x->ctx, x->service->name, why);
 	return 0;
 }
 

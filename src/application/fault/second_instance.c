@@ -127,6 +127,18 @@ bool second_instance_has_ended(struct cluster *c, const struct node *service)
 	return has;
 }
 
+/* Members are only counted, so a second one that has joined while the first has left looks like no change. */
+const char *second_instance_failure(struct instance_wait w)
+{
+	if (w.has_second_ended)
+		return "it ended by itself";
+	if (w.has_first_ended)
+		return "the first one ended meanwhile";
+	if (w.has_own_group)
+		return "it did not join the groups of the first";
+	return w.is_overdue ? "its groups got no additional member" : nullptr;
+}
+
 static void second_instance_on_line(void *arg, const struct container_log_line *line)
 {
 	const struct instance_output *output = arg;

@@ -16,6 +16,17 @@ int second_instance_start(struct cluster *c, const struct node *service, struct 
 /* False also if Docker does not answer. */
 bool second_instance_has_ended(struct cluster *c, const struct node *service);
 
+/* What is seen while the groups of the service have no more members than before. */
+struct instance_wait {
+	bool has_second_ended, has_first_ended;
+	/* The service has one more group, and the old ones do not rebalance. */
+	bool has_own_group;
+	bool is_overdue;
+};
+
+/* Why there will not be two instances in the groups; nullptr: there still may be. */
+[[nodiscard]] const char *second_instance_failure(struct instance_wait w);
+
 struct instance_output {
 	void (*line)(void *arg, int64_t wall_ns, bool is_stderr, const char *text);
 	void *arg;

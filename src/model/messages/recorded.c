@@ -25,6 +25,8 @@ static const struct recorded_row {
 	{"a URL or a command may show the results of only one instance", "URL или команда могут показывать результаты лишь одного экземпляра"},
 	{"it would have the same *", "у него был бы тот же {0}"},
 	{"it ended by itself", "он завершился сам"},
+	{"the first one ended meanwhile", "первый тем временем завершился"},
+	{"its groups got no additional member", "участников в его группах не прибавилось"},
 	{"it did not join the groups of the first", "он не вошёл в группы первого"},
 	{"Connect gives it no task of a worker that has just stopped", "Connect не передаёт ему задачи только что остановленного исполнителя"},
 	{"it is no container", "это не контейнер"},
