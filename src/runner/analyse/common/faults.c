@@ -1,5 +1,6 @@
 #include "runner/analyse/common/faults.h"
 
+#include "base/http_target.h"
 #include "model/plan/action_unneeded.h"
 
 /* Does its effect last until something reverts it? */
@@ -122,4 +123,14 @@ struct span fault_downtime(const struct findings *f, const struct action_finding
 	if (!fault_takes_down(f, a, &node, NULL))
 		return (struct span){0};
 	return (struct span){a->requested_ns, fault_end_ns(f, a, node)};
+}
+
+const struct node *application_service(const struct findings *f,
+				       const struct workload_plan *p)
+{
+	struct http_target to = {{0}, 0};
+
+	if (p->ask != OPERATION_HTTP || !p->target || http_target_parse(p->target, &to))
+		return NULL;
+	return topology_any_by_name(&f->run->header.topology, to.host);
 }

@@ -47,4 +47,8 @@ int fault_behind_downtime(const struct findings *f, int32_t node, int64_t at_ns,
 struct span fault_downtime(const struct findings *f, const struct action_finding *a,
 			   int32_t node);
 
+/* The service that takes the requests; NULL: it is in no container of the Compose file. */
+const struct node *application_service(const struct findings *f,
+				       const struct workload_plan *p);
+
 #endif

@@ -2,6 +2,7 @@
 #include "base/mem.h"
 #include "model/plan/path.h"
 #include "model/run/client_habits.h"
+#include "runner/analyse/common/faults.h"
 #include "runner/analyse/reasons/outage_reasons.h"
 #include "runner/analyse/reasons/steps.h"
 #include "runner/analyse/subjects/captured_clients.h"

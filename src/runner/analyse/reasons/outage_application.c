@@ -95,16 +95,6 @@ struct state_history *application_choose_history(const struct reason_ctx *reason
 
 /* ---- its own container ---- */
 
-const struct node *application_service(const struct findings *f,
-				       const struct workload_plan *p)
-{
-	struct http_target to = {{0}, 0};
-
-	if (p->ask != OPERATION_HTTP || !p->target || http_target_parse(p->target, &to))
-		return NULL;
-	return topology_any_by_name(&f->run->header.topology, to.host);
-}
-
 /* What an event of its container means; 0: nothing, 1: it serves, -1: it does not. */
 static int service_event_meaning(const struct event *ev, int32_t node)
 {

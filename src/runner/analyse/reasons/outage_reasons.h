@@ -201,10 +201,6 @@ const struct action_finding *application_find_refusal(const struct findings *f,
 						      const struct window *w,
 						      const char *topic);
 
-/* The service that takes the requests; NULL: it is in no container of the Compose file. */
-const struct node *application_service(const struct findings *f,
-				       const struct workload_plan *p);
-
 /* Was it a fault that was in effect when the outage began? */
 bool fault_covers_onset(const struct findings *f, const struct action_finding *a,
 			const struct window *w);

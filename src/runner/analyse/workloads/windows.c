@@ -56,30 +56,48 @@ static void start_at(struct finder *f, int64_t from_ns, int64_t to_ns,
 	end_at(f, w, to_ns);
 }
 
+/* The part of a gap that no pause separates from this instant. Without a later success, the gap lasts to the end. */
+static struct span gap_between_pauses(const struct finder *f, struct span gap,
+				      int64_t at_ns)
+{
+	for (size_t i = 0; i < f->in->pauses.len; i++) {
+		const struct span pause = f->in->pauses.at[i];
+
+		if (pause.to_ns <= at_ns)
+			gap.from_ns = ns_max(gap.from_ns, pause.to_ns);
+		else if (pause.from_ns <= at_ns)
+			return (struct span){};
+		else if (f->next < f->in->n_goods)
+			gap.to_ns = ns_min(gap.to_ns, pause.from_ns);
+	}
+	return gap;
+}
+
 /* One late record: is the gap between good instants around its due time a window? */
 static void windows_add_late_record(struct finder *f, const struct scheduled_record *it)
 {
 	const struct windows_input *in = f->in;
-	int64_t from, to;
+	struct span gap;
 
 	for (; f->next < in->n_goods && in->goods[f->next].at_ns <= it->due_ns; f->next++)
 		spill_step();
-	from = f->next ? in->goods[f->next - 1].at_ns : in->begin_ns;
-	from = from < in->begin_ns ? in->begin_ns : from;
-	to = f->next < in->n_goods ? in->goods[f->next].at_ns : in->end_ns;
-	if (to - from <= in->late_after_ns)
+	gap.from_ns = f->next ? ns_max(in->goods[f->next - 1].at_ns, in->begin_ns)
+			      : in->begin_ns;
+	gap.to_ns = f->next < in->n_goods ? in->goods[f->next].at_ns : in->end_ns;
+	gap = gap_between_pauses(f, gap, it->due_ns);
+	if (span_ns(gap) <= in->late_after_ns)
 		return; /* a slow record among promptly served ones */
 	if (f->out->len > f->before) {
 		struct window *w = &f->out->at[f->out->len - 1];
 
-		if (f->last == f->next)
+		if (gap.from_ns < w->outage.to_ns)
 			return; /* the same gap */
-		if (same_outage(f, from)) {
-			end_at(f, w, to);
+		if (same_outage(f, gap.from_ns)) {
+			end_at(f, w, gap.to_ns);
 			return;
 		}
 	}
-	start_at(f, from, to, it);
+	start_at(f, gap.from_ns, gap.to_ns, it);
 }
 
 static bool answered_promptly(const struct windows_input *in,

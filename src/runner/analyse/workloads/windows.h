@@ -21,6 +21,8 @@ struct windows_input {
 	int64_t linger_ns; /* longest time that a record may wait in the client before it is sent */
 	/* Records waited for the consumer at `begin_ns`: it could have succeeded at any moment from then on. */
 	bool has_backlog;
+	/* In these, kchaos itself held the requests back; joined. */
+	struct spans pauses;
 };
 
 struct windows {

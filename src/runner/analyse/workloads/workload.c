@@ -1,7 +1,9 @@
 /* workload.c - computes load, outages and their combinations for each workload. */
 #include "base/mem.h"
 #include "base/spill.h"
+#include "model/plan/action.h"
 #include "model/plan/client_kind.h"
+#include "runner/analyse/common/faults.h"
 #include "runner/analyse/workloads/scheduled_load.h"
 #include "runner/analyse/workloads/spans.h"
 #include "runner/analyse/workloads/steps.h"
@@ -46,6 +48,31 @@ static int64_t linger_ns(const struct findings *f, size_t workload)
 		       : 0;
 }
 
+/* When kchaos paused the requests to an application, or paused their service to prepare its kill. The caller frees `at`. */
+static struct spans workload_pauses(const struct findings *f,
+				    const struct workload_plan *w)
+{
+	const struct node *service = application_service(f, w);
+	struct spans all = {};
+	bool is_restart = false;
+
+	if (w->kind != WORKLOAD_REQUEST || !operation_is_of_application(w->ask))
+		return all;
+	for (size_t i = 0; i < f->pauses.len; i++)
+		*GROW(all.at, all.len) = f->pauses.at[i];
+	for (size_t i = 0; service && i < f->n_actions; i++) {
+		const struct action_finding *a = &f->actions[i];
+		const struct span down = fault_downtime(f, a, service->id);
+
+		if (!a->is_inner)
+			is_restart = a->traits & ACTION_RESTARTS_APPLICATION;
+		else if (is_restart && strcmp(a->kind, "pause") == 0 && span_ns(down))
+			*GROW(all.at, all.len) = down;
+	}
+	spans_join(&all);
+	return all;
+}
+
 /* Appends the windows of partition `p`. */
 static void partition_find_windows(const struct findings *f, size_t workload, size_t p,
 				   const struct workload_series *s,
@@ -75,7 +102,9 @@ static void partition_find_windows(const struct findings *f, size_t workload, si
 	in.has_backlog = plan->workloads[workload].starts_late &&
 			 w->operation == OPERATION_CONSUME && in.n_items &&
 			 in.items[0].due_ns == begin_ns;
+	in.pauses = workload_pauses(f, &plan->workloads[workload]);
 	windows_find(&in, found);
+	free(in.pauses.at);
 	if (found->len > before)
 		windows_widen(found->at + before, found->len - before, stalls->at,
 			      stalls->len);

@@ -45,7 +45,8 @@ static size_t goods_of(const struct scheduled_record *items, size_t n,
 	return n_goods;
 }
 
-static int64_t linger_ms; /* 0 but for the test about it */
+static int64_t linger_ms;   /* 0 but for the test about it */
+static struct spans pauses; /* likewise */
 
 static struct windows find_items(const struct scheduled_record *items, size_t n)
 {
@@ -57,7 +58,8 @@ static struct windows find_items(const struct scheduled_record *items, size_t n)
 				   .end_ns = MS(END_MS),
 				   .late_after_ns = MS(LATE_AFTER_MS),
 				   .prompt_ns = MS(PROMPT_MS),
-				   .linger_ns = MS(linger_ms)};
+				   .linger_ns = MS(linger_ms),
+				   .pauses = pauses};
 	struct windows out = {0};
 
 	windows_find(&in, &out);
@@ -103,6 +105,32 @@ TEST(a_window_lasts_from_the_last_good_instant_to_the_next)
 	ck_assert_uint_eq(w.len, 1);
 	expect_edges(&w.at[0], 105, 200, 900, 1000);
 	free(w.at);
+}
+
+TEST(a_pause_of_kchaos_is_no_part_of_a_window)
+{
+	struct span paused = {MS(1000), MS(9000)};
+	struct windows w;
+
+	pauses = (struct spans){&paused, 1};
+	w = FIND({0, 5}, {100, NEVER_MS}, {900, NEVER_MS}, {9100, NEVER_MS},
+		 {9900, NEVER_MS}, {10000, 10005});
+	ck_assert_uint_eq(w.len, 2);
+	expect_edges(&w.at[0], 5, 100, 900, 1000);
+	expect_edges(&w.at[1], 9000, 9100, 9900, 10005);
+	ck_assert(!w.at[0].outage.open);
+	free(w.at);
+
+	/* These wait for a paused service. */
+	w = FIND({900, 905}, {990, 9001}, {5000, 9002}, {9100, 9105});
+	ck_assert_uint_eq(w.len, 0);
+
+	/* An application that never answers again has not recovered when the pause begins. */
+	w = FIND({0, 5}, {100, NEVER_MS}, {9100, NEVER_MS});
+	ck_assert_uint_eq(w.len, 1);
+	ck_assert(w.at[0].outage.open);
+	free(w.at);
+	pauses = (struct spans){};
 }
 
 TEST(a_record_that_waited_in_the_client_leaves_the_start_open_for_that_long)
