@@ -205,7 +205,7 @@ static void fetch_note_outcome(struct followed_connection *c, const struct excha
 		c->progress.behind_ns = c->now_ns;
 	else
 		c->progress.at_end_ns = x->sent_ns;
-	live_note_fetch(c);
+	live_note_fetch(c, f->records);
 	connection_note_error(c, x, f->refusal);
 	if (c->was_fetch_served && !f->refusal)
 		share_note_acknowledged(c, x);

@@ -25,7 +25,8 @@ static void live_clear_work(struct decoder *d, size_t i)
 				       .program = client->program,
 				       .client_id = client->client_id,
 				       .acknowledged_ns = NEVER,
-				       .fetched_ns = NEVER};
+				       .fetched_ns = NEVER,
+				       .received_ns = NEVER};
 }
 
 /* Returns its number; 0: there are too many. */
@@ -130,12 +131,14 @@ void live_note_write(struct followed_connection *c, const struct captured_write 
 	(void)pthread_mutex_unlock(&c->decoder->live_lock);
 }
 
-void live_note_fetch(struct followed_connection *c)
+void live_note_fetch(struct followed_connection *c, uint64_t records)
 {
 	struct live_client *client = live_lock_client(c);
 
 	if (client && c->was_fetch_served && c->now_ns > client->fetched_ns)
 		client->fetched_ns = c->now_ns;
+	if (client && records && c->now_ns > client->received_ns)
+		client->received_ns = c->now_ns;
 	(void)pthread_mutex_unlock(&c->decoder->live_lock);
 }
 

@@ -263,7 +263,7 @@ void live_note_write(struct followed_connection *c, const struct captured_write 
 		     const char *topic);
 /* c->program has become known. */
 void live_note_program(struct followed_connection *c);
-void live_note_fetch(struct followed_connection *c);
+void live_note_fetch(struct followed_connection *c, uint64_t records);
 void live_note_transaction(struct followed_connection *c, const char *id);
 void live_note_group(struct followed_connection *c, const char *group);
 void connection_note_coordinated(struct followed_connection *c);

@@ -197,6 +197,7 @@ static void check_add_kill_in_hang(const struct check_request *r, struct strbuf 
 	strbuf_addstr(
 		out,
 		"  # What the application has accepted and keeps in its memory is lost now.\n"
+		"  # So is a record whose reader waits for its commit before it does the work.\n"
 		"  - name: killed while Kafka hangs\n"
 		"    optional: true\n"
 		"    do:\n"

@@ -14,25 +14,9 @@
 #define BACKLOG_COMMIT_NS (2 * NS_PER_S)
 /* The first commit may be for a record that was in hand before the pause. The next ones get this time to reach the middle of the backlog. */
 #define BACKLOG_MIDDLE_NS (250 * NS_PER_MS)
-#define BACKLOG_LOOK_NS   (2 * NS_PER_MS)
 
 /* Fewer records are no backlog. */
 enum { BACKLOG_LEAST = 4 };
-
-/* 1: it has committed at least these records since its commits were noted; 0: not until then. */
-static int backlog_await_commit(struct reading_parts *all, const struct reading_part *p,
-				int64_t records, int64_t until_ns, struct err *e)
-{
-	const struct action_ctx *ctx = all->ctx;
-
-	while (reading_part_progress(all, p, NULL) < records) {
-		if (clock_now(ctx->clock) >= until_ns)
-			return 0;
-		if (action_sleep(ctx, clock_now(ctx->clock) + BACKLOG_LOOK_NS, e) < 0)
-			return -1;
-	}
-	return 1;
-}
 
 /* The last one to commit is likely to do so by a timer. */
 static int backlog_build(struct chain *s, struct reading_parts *all,
@@ -43,7 +27,7 @@ static int backlog_build(struct chain *s, struct reading_parts *all,
 	for (size_t i = 0; i < all->len; i++)
 		(void)reading_part_note_commits(all, &all->at[i]);
 	for (size_t i = 0; i < all->len; i++)
-		if (backlog_await_commit(all, &all->at[i], 1, until_ns, e) < 0)
+		if (reading_part_await_commit(all, &all->at[i], 1, until_ns, e) < 0)
 			return -1;
 	until_ns = clock_now(s->ctx->clock) + BACKLOG_PAUSE_NS;
 	if (application_change(s, "pause-client", "pause", readers, e) < 0)
@@ -61,12 +45,13 @@ static int backlog_kill_part(struct chain *s, struct reading_parts *all,
 
 	if (application_change(s, "start-client", "unpause", &p->parts, e) < 0)
 		return -1;
-	has_committed = backlog_await_commit(
+	has_committed = reading_part_await_commit(
 		all, p, 1, clock_now(s->ctx->clock) + BACKLOG_COMMIT_NS, e);
 	if (has_committed < 0 ||
 	    (has_committed &&
-	     backlog_await_commit(all, p, reading_part_backlog(all, p) / 2,
-				  clock_now(s->ctx->clock) + BACKLOG_MIDDLE_NS, e) < 0) ||
+	     reading_part_await_commit(all, p, reading_part_backlog(all, p) / 2,
+				       clock_now(s->ctx->clock) + BACKLOG_MIDDLE_NS,
+				       e) < 0) ||
 	    application_change(s, "kill-client", "kill", &p->parts, e) < 0)
 		return -1;
 	records = reading_part_backlog(all, p);
@@ -92,39 +77,6 @@ static void backlog_put_longest_first(struct reading_parts *all, size_t from)
 		}
 }
 
-static bool client_writes_beside_kchaos(const struct plan *plan,
-					const struct live_client *c)
-{
-	for (size_t i = 0; i < plan->n_workloads; i++)
-		if (plan->workloads[i].ask == OPERATION_RECORD &&
-		    text_list_has(&c->topics_written, plan->workloads[i].topic))
-			return true;
-	return false;
-}
-
-/* Their records have no ids, so the loss of the one that a reader has in hand would not be seen. The caller releases them. */
-static struct application_parts backlog_other_writers(
-	struct action_ctx *ctx, const struct action_plan *a,
-	const struct application_parts *readers)
-{
-	SCOPED(live_traffic_release) struct live_traffic t = action_copy_traffic(ctx);
-	SCOPED(application_parts_release) struct application_parts running = {0};
-	struct application_parts writers = {0};
-
-	(void)application_find_parts(ctx, a, &running, &(struct err){0});
-	for (const struct live_client *c = t.clients; c < t.clients + t.n_clients; c++) {
-		if (!client_writes_beside_kchaos(ctx->plan, c) ||
-		    !application_has_client(&running, &t, c) ||
-		    application_has_client(readers, &t, c))
-			continue;
-		if (c->service)
-			text_list_add_once(&writers.services, c->service);
-		else if (c->program)
-			text_list_add_once(&writers.programs, c->program);
-	}
-	return writers;
-}
-
 int kill_readers_in_backlog(struct chain *s, const struct action_plan *a,
 			    struct strbuf *text, struct err *e)
 {
@@ -133,11 +85,10 @@ int kill_readers_in_backlog(struct chain *s, const struct action_plan *a,
 	SCOPED(application_parts_release) struct application_parts writers = {0};
 	int rc = reading_parts_find(s->ctx, a, &all, e);
 
-	for (size_t i = 0; i < all.len; i++)
-		application_parts_add(&readers, &all.at[i].parts);
+	readers = reading_parts_together(&all);
 	application_append_names(&readers.services, text);
 	application_append_names(&readers.programs, text);
-	writers = backlog_other_writers(s->ctx, a, &readers);
+	writers = reading_parts_other_writers(&all, a);
 	if (rc == 0)
 		rc = application_change(s, "pause-client", "pause", &writers, e);
 	if (rc == 0)

@@ -40,6 +40,7 @@ static void reading_parts_add(struct reading_parts *all,
 static void reading_part_describe(struct reading_part *p, const struct live_traffic *t,
 				  const struct watched *w)
 {
+	p->paused_ns = NEVER;
 	p->name = p->parts.services.len ? p->parts.services.items[0]
 					: p->parts.programs.items[0];
 	for (size_t i = 0; i < t->n_clients; i++) {
@@ -137,6 +138,49 @@ bool reading_part_feeds(const struct reading_part *from, const struct reading_pa
 	return false;
 }
 
+struct application_parts reading_parts_together(const struct reading_parts *all)
+{
+	struct application_parts readers = {};
+
+	for (size_t i = 0; i < all->len; i++)
+		application_parts_add(&readers, &all->at[i].parts);
+	return readers;
+}
+
+static bool client_writes_beside_kchaos(const struct plan *plan,
+					const struct live_client *c)
+{
+	for (size_t i = 0; i < plan->n_workloads; i++)
+		if (plan->workloads[i].ask == OPERATION_RECORD &&
+		    text_list_has(&c->topics_written, plan->workloads[i].topic))
+			return true;
+	return false;
+}
+
+struct application_parts reading_parts_other_writers(const struct reading_parts *all,
+						     const struct action_plan *a)
+{
+	SCOPED(live_traffic_release)
+	struct live_traffic t = action_copy_traffic(all->ctx);
+	SCOPED(application_parts_release)
+	struct application_parts readers = reading_parts_together(all);
+	SCOPED(application_parts_release) struct application_parts running = {};
+	struct application_parts writers = {};
+
+	(void)application_find_parts(all->ctx, a, &running, &(struct err){});
+	for (const struct live_client *c = t.clients; c < t.clients + t.n_clients; c++) {
+		if (!client_writes_beside_kchaos(all->ctx->plan, c) ||
+		    !application_has_client(&running, &t, c) ||
+		    application_has_client(&readers, &t, c))
+			continue;
+		if (c->service)
+			text_list_add_once(&writers.services, c->service);
+		else if (c->program)
+			text_list_add_once(&writers.programs, c->program);
+	}
+	return writers;
+}
+
 /* ---- their offsets ---- */
 
 static struct offset_client *reading_parts_offsets(struct reading_parts *all)
@@ -178,6 +222,21 @@ int64_t reading_part_progress(struct reading_parts *all, const struct reading_pa
 	if (out_behind)
 		*out_behind = behind;
 	return ahead;
+}
+
+int reading_part_await_commit(struct reading_parts *all, const struct reading_part *p,
+			      int64_t records, int64_t until_ns, struct err *e)
+{
+	constexpr int64_t look_ns = 2 * NS_PER_MS;
+	const struct action_ctx *ctx = all->ctx;
+
+	while (reading_part_progress(all, p, nullptr) < records) {
+		if (clock_now(ctx->clock) >= until_ns)
+			return 0;
+		if (action_sleep(ctx, clock_now(ctx->clock) + look_ns, e) < 0)
+			return -1;
+	}
+	return 1;
 }
 
 bool reading_part_set_back(struct reading_parts *all, const struct reading_part *p,

@@ -25,6 +25,8 @@ struct reading_part {
 	size_t n_partitions;
 	/* It commits in Kafka's transactions, or is Kafka Streams. */
 	bool is_transactional;
+	/* since when hang_kill.c has it paused; NEVER: it has not */
+	int64_t paused_ns;
 };
 
 struct reading_parts {
@@ -45,6 +47,13 @@ int reading_parts_find(struct action_ctx *ctx, const struct action_plan *a,
 		       struct reading_parts *out, struct err *e);
 void reading_parts_release(struct reading_parts *all);
 
+/* The caller releases both. The records of other writers to the topics of `ask: record` have no ids, so the loss of the one that a
+ * reader has in hand would not be seen. */
+[[nodiscard]] struct application_parts reading_parts_together(
+	const struct reading_parts *all);
+[[nodiscard]] struct application_parts reading_parts_other_writers(
+	const struct reading_parts *all, const struct action_plan *a);
+
 /* Does `to` read a topic that `from` writes? */
 bool reading_part_feeds(const struct reading_part *from, const struct reading_part *to);
 
@@ -53,6 +62,10 @@ bool reading_part_note_commits(struct reading_parts *all, struct reading_part *p
 /* The records by which its commits are ahead of the noted ones now, and with `out_behind` (or NULL) those by which they are behind. */
 int64_t reading_part_progress(struct reading_parts *all, const struct reading_part *p,
 			      int64_t *out_behind);
+/* 1: its commits are at least these records ahead of the noted ones; 0: not until then. */
+[[nodiscard]] int reading_part_await_commit(struct reading_parts *all,
+					    const struct reading_part *p, int64_t records,
+					    int64_t until_ns, struct err *e);
 /* Sets its commits back by this number of records from the noted ones. False: Kafka has refused one. */
 bool reading_part_set_back(struct reading_parts *all, const struct reading_part *p,
 			   int64_t records);

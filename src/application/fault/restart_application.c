@@ -1,12 +1,10 @@
 /* restart-application: kills the user's programs and the services that are clients of Kafka, and starts them again. */
 #include "application/fault/backlog_kill.h"
+#include "application/fault/hang_kill.h"
 #include "application/fault/reading_parts.h"
 #include "model/plan/expectation.h"
 #include "model/plan/path.h"
 #include "model/plan/program.h"
-
-/* About the time until Docker confirms a kill; it is part of `hang`. */
-#define DOCKER_KILL_NS (200 * NS_PER_MS)
 
 static const struct field restart_application_fields[] = {
 	{"hang", FIELD_DURATION, 0, NULL, NULL,
@@ -23,42 +21,17 @@ static const struct bound restart_application_bounds[] = {
 	ACTION_BOUNDS,
 };
 
-static int application_kill_in_hang(struct chain *s, const struct application_parts *p,
-				    int64_t hang_ns, struct err *e)
-{
-	struct ids brokers = application_running_brokers(s->ctx);
-	int64_t kill_ns = clock_now(s->ctx->clock) + hang_ns;
-	struct strbuf nodes = STRBUF_INIT;
-	int rc;
-
-	for (size_t i = 0; i < brokers.len; i++)
-		strbuf_addf(&nodes, "%snode %d", i ? ", " : "", (int)brokers.id[i]);
-	if (p->services.len && hang_ns >= 4 * DOCKER_KILL_NS)
-		kill_ns -= DOCKER_KILL_NS;
-	rc = brokers.len ? application_step(s, "pause", "target", strbuf_text(&nodes), e)
-			 : err_set(e, CODE_NO_EFFECT, "no effect: no broker is running");
-	if (rc == 0)
-		rc = action_sleep(s->ctx, kill_ns, e);
-	if (rc == 0)
-		rc = application_change(s, "kill-client", "kill", p, e);
-	if (rc == 0)
-		rc = application_step(s, "unpause", "target", strbuf_text(&nodes), e);
-	strbuf_release(&nodes);
-	ids_release(&brokers);
-	return rc;
-}
-
 static int application_kill_all(struct chain *s, const struct action_plan *a,
 				struct strbuf *text, struct err *e)
 {
-	int64_t hang_ns = action_num(a, "hang");
 	struct application_parts p = {0};
 	int rc = application_find_parts(s->ctx, a, &p, e);
 
 	application_append_names(&p.services, text);
 	application_append_names(&p.programs, text);
 	if (rc == 0)
-		rc = hang_ns ? application_kill_in_hang(s, &p, hang_ns, e)
+		rc = action_num(a, "hang")
+			     ? application_kill_in_hang(s, a, &p, e)
 			     : application_change(s, "kill-client", "kill", &p, e);
 	if (rc == 0)
 		rc = application_start_again(s, a, &p, text, e);

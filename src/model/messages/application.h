@@ -53,6 +53,8 @@
 	  "порядок проверяется только в топиках, которые пишет приложение") \
 	X(TRY_BACKLOG, "needs a kill right after a commit within a backlog", \
 	  "нужно завершить читателя сразу после фиксации, пока он навёрстывает отставание") \
+	X(TRY_IN_HAND, "needs a kill while Kafka hangs and the reader has a record in hand", \
+	  "нужно завершить читателя, пока Kafka не отвечает, а у него есть необработанная запись") \
 	X(TRY_REPLAY, "the replay did not take place", \
 	  "повторная доставка не состоялась") \
 	X(TRY_BUSY, "the application did not finish its work before the replay", "приложение не закончило работу перед повторной доставкой") \

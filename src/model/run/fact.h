@@ -74,6 +74,7 @@
 	X(TABLE_TRANSIENT, "table_transient", "table {table} of database {database} in {service} does not keep its rows ({why})", NULL) \
 	X(TABLE_WRITTEN, "table_written", "table {table} of database {database} in {service} was written to", NULL) \
 	X(KILLED_IN_BACKLOG, "killed_in_backlog", "{reader} was killed after a commit within a backlog of {records} records", NULL) \
+	X(KILLED_IN_HAND, "killed_in_hand", "{reader} was killed while Kafka hung, with records that it had got just before", NULL) \
 	X(REPLAYED, "replayed", "{reader} got {records} records again", NULL) \
 	X(NOT_REPLAYED, "not_replayed", "the replay says nothing about {reader} ({why})", NULL) \
 	X(REPLAY_ENDED, "replay_ended", "{reader} ended when it got records again", NULL) \

@@ -18,6 +18,8 @@ struct live_client {
 	char *client_id;
 	/* of the last acknowledgement or write with acks=0, and of the last fetch without an error; NEVER: none */
 	int64_t acknowledged_ns, fetched_ns;
+	/* when a broker last sent it records; NEVER: none did */
+	int64_t received_ns;
 	/* with an acknowledged write, or one with acks=0 */
 	struct text_list topics_written;
 	/* that it has joined, or committed for */

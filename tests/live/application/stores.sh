@@ -1,7 +1,7 @@
 #!/bin/bash
 # On PostgreSQL and MariaDB: large tables, binary UUIDs and unusual logins are read, each reader and branch is judged by
 # itself, and a PASS names what it does not cover. The workers' logs are the truth. CASES chooses some.
-# Covers: src/application/fault/expire_sessions src/application/arrival/table_ src/application/arrival/stage_roles src/application/run/run_tables src/application/stores/ tests/data/applications/stores/
+# Covers: src/application/fault/expire_sessions src/application/fault/hang_kill src/application/arrival/table_ src/application/arrival/stage_roles src/application/run/run_tables src/application/stores/ tests/data/applications/stores/
 set -uo pipefail
 # shellcheck source=tests/live/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -106,6 +106,22 @@ sessions() {
 	check "and is no lag" test "$(field "$name" '[g["end_lag"] for g in r["watched"] if g["name"] == "billing"]')" = "[0]"
 }
 
+commit_first() {
+	live prepare_stores "$name" 'worker.py billing commit-first invoices' 'worker.py shipping commit-first parcels'
+	live kill_instead "$work/$name-project/databases.yaml" 'hang: 1500ms'
+	fail_databases
+	check "readers that commit each record before their work fail" is $rc 1 "$name"
+	check "whether they write to a table or a topic: $(problems False)" test "$(problems False)" = "first:early-commit second:early-commit"
+}
+
+commit_last() {
+	live prepare_stores "$name" 'worker.py billing commit-last invoices' 'worker.py shipping commit-last parcels'
+	live kill_instead "$work/$name-project/databases.yaml" 'backlog: true' 'hang: 1500ms'
+	fail_databases
+	check "readers that commit each record after their work pass" is $rc 0 "$name"
+	check "and that order was tried in both" test "$(field "$name" '[x["state"] for x in r["coverage"] if x["name"] == "early-commit"]')" = "['checked']"
+}
+
 prepare_tls() {
 	local login='"security.protocol": "SASL_SSL", "sasl.mechanism": "PLAIN", "sasl.username": "alice", "sasl.password": "alice-secret"'
 	prepare_stores "$name" 'api.py careful' 'worker.py billing retry invoices' \
@@ -122,7 +138,7 @@ tls() {
 	check "which names what TLS hides" says 'PASS .*recovered.* had nothing to judge.*not checked: .*TLS traffic'
 }
 
-cases=${CASES:-second-group,branches,unseen-reader,dead-letters,emptied,two-records,sessions,tls}
+cases=${CASES:-second-group,branches,unseen-reader,dead-letters,emptied,two-records,sessions,commit-first,commit-last,tls}
 for name in ${cases//,/ }; do
 	"${name//-/_}"
 	live check "$name: nothing is left" nothing_left

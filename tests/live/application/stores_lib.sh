@@ -22,3 +22,12 @@ expire_instead() {
 	sed -i 's/- fail-database: .*/- expire-sessions/; s/name: database fails/name: sessions expire/; /- wait: 3s/d; /- heal/d; s/timeout: 52s/timeout: 62s/
 		s/name: poison record/name: restart/; s/do: .poison./do: [restart-application: {evict: true}]/; s/^    for: 2s/    until: {clients: served, timeout: 75s}/' "$1"
 }
+
+# kill_instead SCENARIO KEYS... : its database does not fail; its readers are killed in a phase for each of these KEYS.
+kill_instead() {
+	local keys
+	sed -i '/name: database fails/,/^    for: 2s/d' "$1"
+	for keys in "${@:2}"; do
+		sed -i "/^expect:/i\\  - {name: ${keys%%:*}, do: [restart-application: {$keys, evict: true}], until: {clients: served, timeout: 75s}}" "$1"
+	done
+}

@@ -317,14 +317,16 @@ static enum msg_id client_trial_of_restart(const struct client_trial *t)
 									: why;
 }
 
-/* Only then do workers overtake each other. */
-static enum msg_id client_trial_of_backlog(const struct client_trial *t)
+/* Workers overtake each other only in a backlog. A single one is between its commit and its work only while Kafka hangs. */
+static enum msg_id client_trial_of_early_commit(const struct client_trial *t)
 {
 	enum msg_id why = client_trial_of_restart(t);
 
-	return why == TRIED && !client_note(t->f, t->c, FACT_KILLED_IN_BACKLOG)
-		       ? MSG_TRY_BACKLOG
-		       : why;
+	if (why != TRIED)
+		return why;
+	if (!client_note(t->f, t->c, FACT_KILLED_IN_BACKLOG))
+		return MSG_TRY_BACKLOG;
+	return client_note(t->f, t->c, FACT_KILLED_IN_HAND) ? TRIED : MSG_TRY_IN_HAND;
 }
 
 static enum msg_id client_trial_of_replay(const struct client_trial *t)
@@ -398,7 +400,7 @@ static const struct known_bug {
 	{PROBLEM_ACKS, MSG_BUG_ACKS, trial_of_settings, NULL},
 	{PROBLEM_RETRIES, MSG_BUG_RETRIES, trial_of_settings, client_trial_of_retries},
 	{PROBLEM_EARLY_COMMIT, MSG_BUG_EARLY_COMMIT, trial_of_results,
-	 client_trial_of_backlog},
+	 client_trial_of_early_commit},
 	{PROBLEM_REPROCESSED, MSG_BUG_REPROCESSED, trial_of_results,
 	 client_trial_of_restart},
 	{PROBLEM_SKIPPED, MSG_BUG_SKIPPED, trial_of_errors, client_trial_of_errors},

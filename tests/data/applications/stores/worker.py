@@ -1,6 +1,7 @@
 """worker.py GROUP ON-ERROR STEP... : does these steps with each order. ON-ERROR is retry, drop or set-aside.
 
 commit-low and hang retry, too. The first commits one offset too few, and the second reads no more once a commit is refused.
+So do commit-first and commit-last, which wait for the commit of each record before or after its steps.
 """
 import json
 import os
@@ -29,6 +30,11 @@ def mariadb(statement, value):
     connections["mariadb"].cursor().execute(statement, [value])
 
 
+def parcel(order):
+    producer.produce("parcels", str(order))
+    producer.flush()
+
+
 STEPS = {
     "invoices": lambda order: postgres("insert into invoices values (:id) on conflict do nothing", order),
     "documents": lambda order: postgres("insert into documents values (lo_from_bytea(0, convert_to(:id, 'UTF8')))", order),
@@ -36,6 +42,7 @@ STEPS = {
     "totals": lambda order: postgres("update totals set n = n + 1", order),
     "отправки": lambda order: mariadb("insert ignore into отправки (id) values (%s)", order.bytes),
     "letters": lambda order: mariadb("insert into letters values (%s)", f"Order {order} is on its way."),
+    "parcels": parcel,
     "nothing": lambda order: None,
 }
 
@@ -62,7 +69,7 @@ def process(step, order, on_error):
 
 
 group, policy, *steps = sys.argv[1:]
-producer = confluent_kafka.Producer({**KAFKA, "enable.idempotence": True}) if policy == "set-aside" else None
+producer = confluent_kafka.Producer({**KAFKA, "enable.idempotence": True}) if policy == "set-aside" or "parcels" in steps else None
 for name in steps:
     process(name, uuid.UUID(int=0), "retry")
 consumer = confluent_kafka.Consumer({**KAFKA, "group.id": group, "auto.offset.reset": "earliest", "enable.auto.offset.store": False,
@@ -72,6 +79,8 @@ while True:
     record = consumer.poll(0.5)
     if record is None or record.error():
         continue
+    if policy == "commit-first":
+        consumer.commit(record, asynchronous=False)
     if len(record.value()) == len(str(uuid.UUID(int=0))):
         for name in steps:
             process(name, uuid.UUID(record.value().decode()), policy)
@@ -83,7 +92,7 @@ while True:
             consumer.store_offsets(offsets=[confluent_kafka.TopicPartition(record.topic(), record.partition(), record.offset())])
         else:
             consumer.store_offsets(record)
-        if policy == "hang":
+        if policy in ("hang", "commit-last"):
             consumer.commit(record, asynchronous=False)
     except confluent_kafka.KafkaException as error:  # The partition was revoked, so the record comes again.
         if policy == "hang":

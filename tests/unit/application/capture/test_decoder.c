@@ -390,6 +390,7 @@ LOOP_TEST(a_reader_is_at_the_end_only_if_nothing_is_left_or_has_failed, READ_CAS
 	kit_finish(c, TRAFFIC_BROKER, 1300);
 	live = decoder_live(captured.decoder);
 	ck_assert_int_ne(live.clients[0].fetched_ns, NEVER);
+	ck_assert_int_eq(live.clients[0].received_ns, live.clients[0].fetched_ns);
 	ck_assert_int_eq(kit_analyse()->clients[0].has_read_to_end, _i == READ_ALL);
 	live_traffic_release(&live);
 	strbuf_release(&batch);
