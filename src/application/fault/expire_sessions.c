@@ -52,25 +52,20 @@ static const char *readers_find_whole_group(const struct reading_parts *all,
 	return nullptr;
 }
 
+/* Sets `out_whole` to a group that has not lost a member in time, or to nullptr. */
 [[nodiscard]] static int readers_await_expiry(const struct reading_parts *all,
 					      const struct text_list *groups,
-					      struct strbuf *text, struct err *e)
+					      const char **out_whole, struct err *e)
 {
 	const struct action_ctx *ctx = all->ctx;
 	const int64_t until_ns = clock_now(ctx->clock) + EXPIRY_MOST_NS;
 
 	if (action_sleep(ctx, clock_now(ctx->clock) + EXPIRY_LEAST_NS, e) < 0)
 		return -1;
-	for (const char *whole; (whole = readers_find_whole_group(all, groups));) {
-		if (clock_now(ctx->clock) >= until_ns) {
-			SCOPED(text_free) char *name = watched_shown_name(whole);
-
-			strbuf_addf(text, "; no session of group %s has expired", name);
-			return 0;
-		}
+	while ((*out_whole = readers_find_whole_group(all, groups)) &&
+	       clock_now(ctx->clock) < until_ns)
 		if (action_sleep(ctx, clock_now(ctx->clock) + EXPIRY_LOOK_NS, e) < 0)
 			return -1;
-	}
 	return 0;
 }
 
@@ -82,12 +77,12 @@ static int expire_sessions(struct action_ctx *ctx, const struct action_plan *a,
 	SCOPED(reading_parts_release) struct reading_parts all = {0};
 	SCOPED(application_parts_release) struct application_parts readers = {0};
 	SCOPED(text_list_release) struct text_list groups = {0};
+	const char *whole = nullptr;
 
 	if (chain_begin(&s, ctx, e) < 0 || reading_parts_find(ctx, a, &all, e) < 0)
 		return -1;
 	groups = readers_committing_groups(&all);
-	for (size_t i = 0; i < all.len; i++)
-		application_parts_add(&readers, &all.at[i].parts);
+	readers = reading_parts_together(&all);
 	application_append_names(&readers.services, text);
 	application_append_names(&readers.programs, text);
 
@@ -96,10 +91,16 @@ static int expire_sessions(struct action_ctx *ctx, const struct action_plan *a,
 	/* This is what the coordinator does at the end of the session, and saves the wait for it. */
 	if (!s.failed)
 		application_evict_from(ctx, &readers, &groups, text);
-	if ((!s.failed && readers_await_expiry(&all, &groups, text, e) < 0) ||
+	if ((!s.failed && readers_await_expiry(&all, &groups, &whole, e) < 0) ||
 	    application_change(&s, "start-client", "unpause", &readers, e) < 0)
 		return -1;
-	return chain_end(&s, e);
+	if (!whole)
+		return chain_end(&s, e);
+
+	SCOPED(text_free) char *name = watched_shown_name(whole);
+
+	return err_set(e, CODE_NO_EFFECT, "no effect: no session of group %s has expired",
+		       name);
 }
 
 /* ---- checks ---- */
@@ -139,7 +140,7 @@ static const struct action_row expire_sessions_row = {
 	.help = "freeze the readers until their groups have removed them",
 	.example = "expire-sessions",
 	.needs = "a capture, and `watch: all`",
-	.proven = "they run again",
+	.proven = "each of their groups has lost a member, and they run again",
 	.undone = "they are resumed",
 	.fits = reading_parts_fit,
 	.possible = expire_sessions_possible,

@@ -88,6 +88,7 @@ static const struct recorded_row {
 	/* Why an action failed. */
 	{"no effect: node * (*) would be cut off from *, but none of these has an address and such a port now*",
 	 "узел {0} ({1}) не отрезан, потому что у другой стороны сейчас нет адреса с таким портом{3}"},
+	{"no effect: no session of group * has expired", "не действует: ни одна сессия группы {0} не истекла"},
 	{"no effect: * is so already*", "не действует: узлы уже в таком состоянии"},
 	/* As earlier versions recorded it. */
 	{"an idempotent producer can become fatal after a disconnect or time-out; it is made anew and its records in flight are of unknown outcome (*; fixed in *)",

@@ -418,6 +418,20 @@ TEST(a_crash_while_the_database_fails_is_not_blamed_on_kafka)
 	ck_assert(story_has("crash during a fault"));
 }
 
+/* The readers wake up at 52 s. The process ends right then or much later, and Docker starts it again or not. */
+LOOP_TEST(a_restart_after_an_expired_session_is_only_a_warning, 3)
+{
+	static char kind[] = "expire-sessions";
+	const double exit_s = _i == 1 ? 90 : 52.5;
+
+	add_action(kind, &api_id, 50);
+	f.actions[1].done_ns = AT(52);
+	add_exit(exit_s, 1, "KafkaException: Commit failed: Unknown member");
+	exit_found.started_ns = _i == 2 ? NEVER : AT(exit_s + 1);
+	assert_problems(_i == 0 ? "api: crash?" : "api: crash");
+	assert_recovered(_i == 0 ? VERDICT_PASS : VERDICT_FAIL);
+}
+
 TEST(a_warning_of_librdkafka_does_not_blame_a_crash_on_kafka)
 {
 	static char warning[] = "%4|1.2|TERMINATE|rdkafka#producer-1| 3 messages";
