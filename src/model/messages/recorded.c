@@ -25,6 +25,8 @@ static const struct recorded_row {
 	{"a URL or a command may show the results of only one instance", "URL или команда могут показывать результаты лишь одного экземпляра"},
 	{"it would have the same *", "у него был бы тот же {0}"},
 	{"it ended by itself", "он завершился сам"},
+	{"the first one ended meanwhile", "первый тем временем завершился"},
+	{"its groups got no additional member", "участников в его группах не прибавилось"},
 	{"it did not join the groups of the first", "он не вошёл в группы первого"},
 	{"Connect gives it no task of a worker that has just stopped", "Connect не передаёт ему задачи только что остановленного исполнителя"},
 	{"it is no container", "это не контейнер"},
@@ -86,6 +88,7 @@ static const struct recorded_row {
 	/* Why an action failed. */
 	{"no effect: node * (*) would be cut off from *, but none of these has an address and such a port now*",
 	 "узел {0} ({1}) не отрезан, потому что у другой стороны сейчас нет адреса с таким портом{3}"},
+	{"no effect: no session of group * has expired", "не действует: ни одна сессия группы {0} не истекла"},
 	{"no effect: * is so already*", "не действует: узлы уже в таком состоянии"},
 	/* As earlier versions recorded it. */
 	{"an idempotent producer can become fatal after a disconnect or time-out; it is made anew and its records in flight are of unknown outcome (*; fixed in *)",
