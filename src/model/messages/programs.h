@@ -45,6 +45,7 @@
 	X(WATCH_BEHIND, "{0}; {1} {1:record|records} behind at the end", "{0}; в конце отставание — {1} {1:запись|записи|записей}") \
 	X(WATCH_LAG, "{0} was {1} {1:record|records} behind", "{0} отставала на {1} {1:запись|записи|записей}") \
 	X(WATCH_UNSEEN, "{0}; not observed for {1}", "{0}; не наблюдалось {1}") \
+	X(WATCH_MAYBE_LONGER, "{0}, so its longest stall may have lasted {1}", "{0}, поэтому самый долгий простой мог длиться {1}") \
 	X(WATCH_UNASSIGNED, "{0}; a partition was not assigned to it for {1}", "{0}; одна из партиций не была ей назначена {1}") \
 	X(WATCH_LATE_START, "{0}; measured only from its first member at {1}", "{0}; измерено только с появления первого участника в {1}") \
 	X(WATCH_NO_MEMBER_YET, "{0} had no member yet", "{0}: участников ещё не было") \

@@ -30,7 +30,7 @@ static void figure_keep_longer(struct figure *x, const struct findings *f,
 		return;
 	message_append(&whose, ", ", message_at(o.from_ns - f->begin_ns));
 	x->whose = o.is_open ? MESSAGE(STORY_TO_THE_END, whose) : whose;
-	x->state = o.is_open ? FIGURE_AT_LEAST : FIGURE_MEASURED;
+	x->state = o.is_open || o.is_partly_seen ? FIGURE_AT_LEAST : FIGURE_MEASURED;
 	x->value = (double)o.ns;
 	x->bar = (double)o.bar_ns;
 	x->window = o.window;

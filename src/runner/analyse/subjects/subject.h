@@ -102,7 +102,7 @@ struct subject_outage {
 	const struct window *window;
 	/* A part of the time was not observed, so there may have been a longer one. */
 	bool is_partly_seen;
-	/* Only of subject_wait_within(): the most that any wait can have lasted. */
+	/* Only of subject_wait_within() and subject_longest_outage(): the most that any wait can have lasted. */
 	int64_t possible_ns;
 };
 

@@ -98,9 +98,15 @@ struct subject_outage subject_wait_within(const struct subject *s, struct span w
 struct subject_outage subject_longest_outage(const struct findings *f,
 					     const struct subject *s)
 {
-	return s->watch ? outage_of_wait(s->watch->longest)
-			: subject_outage_within(f, s,
-						(struct span){f->begin_ns, f->end_ns});
+	if (!s->watch)
+		return subject_outage_within(f, s, (struct span){f->begin_ns, f->end_ns});
+
+	struct subject_outage o = outage_of_wait(s->watch->longest);
+
+	o.possible_ns = subject_wait_within(s, ALL_TIME).possible_ns;
+	o.is_partly_seen = s->watch->unseen.len &&
+			   o.possible_ns > o.ns + 2 * STALL_BAR_NS;
+	return o;
 }
 
 struct subject_outage subject_unended_outage(const struct findings *f,

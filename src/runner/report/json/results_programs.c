@@ -152,7 +152,7 @@ static const struct json_row watched_result_rows[] = {
 	{"usual_wait_ns", VALUE_KNOWN(struct watch_finding, usual_ns),
 	 "longest wait before the first fault"},
 	{"longest_stall_ns", VALUE_MADE("i?", watch_longest_json),
-	 "null: a group that commits no offsets"},
+	 "its certain part; see `not_observed`. null: a group that commits no offsets"},
 	{"stalls", VALUE_LIST(struct watch_finding, stalls, n_stalls, &stall_table),
 	 "waits that are clearly longer than usual"},
 	{"not_observed", VALUE_SPANS(struct watch_finding, unseen.at, unseen.len),

@@ -74,8 +74,7 @@ static struct message watch_progress(const struct findings *f, const struct subj
 	if (!told.is_open)
 		told = subject_longest_outage(f, s);
 	if (!told.ns)
-		return watch_steady_message(w,
-					    subject_wait_within(s, ALL_TIME).possible_ns);
+		return watch_steady_message(w, told.possible_ns);
 	return watch_ending_message(
 		w, watch_stall_message(f, w, subject_outage_span(&told)));
 }
@@ -83,6 +82,7 @@ static struct message watch_progress(const struct findings *f, const struct subj
 struct message sentence_watch(const struct findings *f, const struct subject *s)
 {
 	const struct watch_finding *w = s->watch;
+	const struct subject_outage longest = subject_longest_outage(f, s);
 	struct message m = watch_progress(f, s);
 	int64_t unseen_ns = 0;
 
@@ -101,6 +101,8 @@ struct message sentence_watch(const struct findings *f, const struct subject *s)
 		unseen_ns += span_ns(w->unseen.at[i]);
 	if (unseen_ns)
 		m = MESSAGE(WATCH_UNSEEN, m, message_duration(unseen_ns));
+	if (longest.ns && longest.is_partly_seen)
+		m = MESSAGE(WATCH_MAYBE_LONGER, m, message_duration(longest.possible_ns));
 	return watch_late_start_message(w, ALL_TIME,
 					watch_unassigned_message(w, ALL_TIME, m));
 }

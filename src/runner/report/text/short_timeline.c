@@ -151,18 +151,23 @@ static void short_print_your_row(const struct text *t, const struct char_timelin
 				 size_t i, size_t width, struct strbuf *out)
 {
 	struct subject of;
-	int64_t longest_ns = watch_of_row(t->f, i, &of)
-				     ? subject_longest_outage(t->f, &of).ns
-				     : 0;
+	const struct subject_outage longest = watch_of_row(t->f, i, &of)
+						      ? subject_longest_outage(t->f, &of)
+						      : (struct subject_outage){};
 	struct timeline_row r = timeline_row_make(t->f, ROW_YOURS, i);
 	char *label = timeline_row_label(&r, LANG_EN);
 
 	short_pad_name(out, label, width);
 	strbuf_addstr(out, "  ");
 	char_timeline_row(s, ROW_YOURS, i, out);
-	if (longest_ns)
-		strbuf_addf(out, "  " BAD_TEXT("%s"),
-			    message_outage_briefly(longest_ns, 0, OUTAGE_IN_COLUMN).en);
+	if (longest.ns) {
+		struct message m = message_outage_briefly(longest.ns, 0,
+							  OUTAGE_IN_COLUMN);
+
+		if (longest.is_partly_seen)
+			m = MESSAGE(AT_LEAST, m);
+		strbuf_addf(out, "  " BAD_TEXT("%s"), m.en);
+	}
 	layout_end_line(out);
 	timeline_row_release(&r);
 	free(label);

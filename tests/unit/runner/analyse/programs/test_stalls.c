@@ -288,6 +288,27 @@ TEST(a_group_without_lag_does_not_stand_still)
 	ck_assert_int_eq(verdict_of("stalled", "topic", "all", 15), VERDICT_FAIL);
 }
 
+/* The record that is there after the gap may have come at any time of it. */
+LOOP_TEST(a_stall_is_not_the_longest_if_a_gap_may_hide_a_longer_one, 2)
+{
+	traffic(6, 20, true);
+	observed(20, nullptr, false);
+	if (_i)
+		offset_event(45, nullptr, 0, ++written, 25, false);
+	observed(45, nullptr, true);
+	traffic(45.25, 50, true);
+	traffic(55, 61, true);
+	analyse();
+
+	const struct subject s = subject_of_watch(findings_watch(&f, "orders", false));
+
+	ck_assert_int_eq(subject_longest_outage(&f, &s).is_partly_seen, _i);
+	assert_told(
+		"orders",
+		_i ? "topic orders got no records for 5.00 s from +39.75 s; writing came back; not observed for 25.00 s, so its longest stall may have lasted 25.50 s"
+		   : "topic orders got no records for 25.25 s from +9.75 s; writing came back; not observed for 25.00 s");
+}
+
 TEST(a_topic_got_neither_its_first_records_nor_any_twice)
 {
 	const struct watch_finding *w;
