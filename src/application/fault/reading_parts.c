@@ -180,18 +180,30 @@ int64_t reading_part_progress(struct reading_parts *all, const struct reading_pa
 	return ahead;
 }
 
+/* -1: unknown */
+static int64_t read_partition_end(const struct read_partition *x, const struct watched *w)
+{
+	const struct watched_topic *t = watched_topic(w, x->of.topic);
+
+	return t ? watched_end(w, (size_t)(t - w->topics), x->of.partition) : -1;
+}
+
 bool reading_part_set_back(struct reading_parts *all, const struct reading_part *p,
 			   int64_t records)
 {
 	bool is_done = true;
 
 	for (size_t i = 0; i < p->n_partitions; i++) {
-		int64_t noted = p->partitions[i].committed;
+		const struct read_partition *x = &p->partitions[i];
+		const int64_t paused = read_partition_end(x, all->ctx->paused);
+		const int64_t from = records && paused >= 0 && paused < x->committed
+					     ? paused
+					     : x->committed;
 
-		if (noted >= 0)
+		if (from >= 0)
 			is_done &= offset_client_commit(
-				reading_parts_offsets(all), &p->partitions[i].of,
-				noted > records ? noted - records : 0);
+				reading_parts_offsets(all), &x->of,
+				from > records ? from - records : 0);
 	}
 	return is_done;
 }
@@ -205,11 +217,7 @@ int64_t reading_part_backlog(const struct reading_parts *all,
 	all->ctx->copy_view(all->ctx->arg, &now);
 	for (size_t i = 0; i < p->n_partitions; i++) {
 		const struct read_partition *x = &p->partitions[i];
-		const struct watched_topic *t = watched_topic(now.watched, x->of.topic);
-		int64_t end = t ? watched_end(now.watched,
-					      (size_t)(t - now.watched->topics),
-					      x->of.partition)
-				: -1;
+		const int64_t end = read_partition_end(x, now.watched);
 
 		records += end > x->committed ? end - x->committed : 0;
 	}

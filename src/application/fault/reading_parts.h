@@ -53,7 +53,7 @@ bool reading_part_note_commits(struct reading_parts *all, struct reading_part *p
 /* The records by which its commits are ahead of the noted ones now, and with `out_behind` (or NULL) those by which they are behind. */
 int64_t reading_part_progress(struct reading_parts *all, const struct reading_part *p,
 			      int64_t *out_behind);
-/* Sets its commits back by this number of records from the noted ones. False: Kafka has refused one. */
+/* Sets its commits back to this number of records before the pause of the requests; with 0, to the noted ones. False: Kafka has refused one. */
 bool reading_part_set_back(struct reading_parts *all, const struct reading_part *p,
 			   int64_t records);
 

@@ -25,25 +25,34 @@ struct replay_trial {
 	struct replay_state replay;
 	int64_t records;
 	/* in the first round; without repeated records; and in the round of each reader */
-	struct content_changes first, idle, *own;
+	struct round_result first, idle, *own;
 	/* by reader, in the first round */
 	struct replayed_reader *outcomes;
 };
 
-/* A few rows that change anyway, as at each start, do not explain many more. */
+/* A few rows that change anyway, as at each start, do not explain many more. New records may change a few in any round. */
 static bool replay_is_suspect(const struct replay_trial *t, size_t store,
 			      const struct table_change *c)
 {
-	size_t anyway = content_changed_rows(&t->idle, store, c);
+	size_t anyway = content_changed_rows(&t->idle.changes, store, c);
 
-	return !c->is_bookkeeping && (!anyway || c->rows > 3 * anyway + 2);
+	return !c->is_bookkeeping &&
+	       ((!anyway && !t->idle.records) || c->rows > 3 * anyway + 2);
+}
+
+/* Has the round without a replay shown what would have changed anyway in this one? */
+static bool replay_is_comparable(const struct replay_trial *t,
+				 const struct round_result *own)
+{
+	return own->foreign_records <= 2 * t->idle.foreign_records &&
+	       (!t->idle.records || own->lasted_ns <= 2 * t->idle.lasted_ns);
 }
 
 static bool replay_has_suspect(const struct replay_trial *t)
 {
-	for (size_t i = 0; i < t->first.len; i++)
-		for (size_t k = 0; k < t->first.of[i].len; k++)
-			if (replay_is_suspect(t, i, &t->first.of[i].at[k]))
+	for (size_t i = 0; i < t->first.changes.len; i++)
+		for (size_t k = 0; k < t->first.changes.of[i].len; k++)
+			if (replay_is_suspect(t, i, &t->first.changes.of[i].at[k]))
 				return true;
 	return false;
 }
@@ -64,7 +73,6 @@ static void replay_choose(struct replay_trial *t, size_t only)
 static int replay_run_rounds(struct replay_trial *t, struct err *e)
 {
 	struct replay_state *r = &t->replay;
-	int64_t began_ns = clock_now(r->chain.ctx->clock);
 
 	for (size_t i = 0; i < r->readers.len; i++)
 		r->states[i].outcome = r->readers.at[i].is_transactional
@@ -75,8 +83,7 @@ static int replay_run_rounds(struct replay_trial *t, struct err *e)
 	memcpy(t->outcomes, r->states, r->readers.len * sizeof(*r->states));
 	replay_choose(t, SIZE_MAX);
 	if (replay_has_suspect(t) &&
-	    replay_round(r, 0, clock_now(r->chain.ctx->clock) - began_ns, &t->idle, e) <
-		    0)
+	    replay_round(r, 0, t->first.lasted_ns, &t->idle, e) < 0)
 		return -1;
 	for (size_t i = 0; i < r->readers.len && replay_has_suspect(t); i++) {
 		replay_choose(t, i);
@@ -98,19 +105,21 @@ static bool replay_blames(const struct replay_trial *t, size_t reader, size_t st
 	for (size_t i = 0; i < all->len; i++)
 		if (reading_part_feeds(&all->at[reader], &all->at[i]) &&
 		    !reading_part_feeds(&all->at[i], &all->at[reader]) &&
-		    content_changed_rows(&t->own[i], store, c))
+		    content_changed_rows(&t->own[i].changes, store, c))
 			return false;
 	return replay_is_suspect(t, store, c) &&
-	       content_changed_rows(&t->first, store, c);
+	       replay_is_comparable(t, &t->own[reader]) &&
+	       content_changed_rows(&t->first.changes, store, c);
 }
 
 static void replay_note_changes(const struct replay_trial *t, size_t reader)
 {
 	const struct action_ctx *ctx = t->replay.chain.ctx;
 
-	for (size_t i = 0; i < t->own[reader].len; i++)
-		for (size_t k = 0; k < t->own[reader].of[i].len; k++) {
-			const struct table_change *c = &t->own[reader].of[i].at[k];
+	for (size_t i = 0; i < t->own[reader].changes.len; i++)
+		for (size_t k = 0; k < t->own[reader].changes.of[i].len; k++) {
+			const struct table_change *c =
+				&t->own[reader].changes.of[i].at[k];
 			char rows[24];
 
 			(void)snprintf(rows, sizeof(rows), "%zu", c->rows);
@@ -151,10 +160,18 @@ static const char *replay_why_left_out(const struct replay_trial *t, size_t stor
 {
 	if (!replay_is_suspect(t, store, c))
 		return c->is_bookkeeping ? "trail" : "restless";
-	for (size_t i = 0; i < t->replay.readers.len; i++)
-		if (content_changed_rows(&t->own[i], store, c))
-			return NULL;
-	return "once";
+
+	const char *why = "once";
+
+	for (size_t i = 0; i < t->replay.readers.len; i++) {
+		struct table_change own = *c;
+
+		own.rows = content_changed_rows(&t->own[i].changes, store, c);
+		if (own.rows && replay_blames(t, i, store, &own))
+			return nullptr;
+		why = own.rows ? "restless" : why;
+	}
+	return why;
 }
 
 static void replay_note_left_out(const struct replay_trial *t, size_t store)
@@ -162,8 +179,8 @@ static void replay_note_left_out(const struct replay_trial *t, size_t store)
 	const struct action_ctx *ctx = t->replay.chain.ctx;
 	const struct text_list *large = &t->replay.contents.of[store].snapshot.large;
 
-	for (size_t i = 0; i < t->first.of[store].len; i++) {
-		const struct table_change *c = &t->first.of[store].at[i];
+	for (size_t i = 0; i < t->first.changes.of[store].len; i++) {
+		const struct table_change *c = &t->first.changes.of[store].at[i];
 
 		if (replay_why_left_out(t, store, c))
 			action_note(ctx, FACT(TABLE_NOT_COMPARED, c->table,
@@ -200,7 +217,7 @@ static int replay_try(struct replay_trial *t, struct strbuf *text, struct err *e
 		strbuf_addf(text, "%s%s: %lld records", i ? ", " : "",
 			    r->readers.at[i].name, (long long)t->outcomes[i].records);
 	}
-	for (size_t i = 0; i < t->first.len; i++)
+	for (size_t i = 0; i < t->first.changes.len; i++)
 		replay_note_left_out(t, i);
 	return chain_end(&r->chain, e);
 }
@@ -221,9 +238,9 @@ static int replay_action(struct action_ctx *ctx, const struct action_plan *a,
 	if (rc == 0)
 		rc = replay_try(&t, text, e);
 	for (size_t i = 0; i < r->readers.len; i++)
-		content_changes_release(&t.own[i]);
-	content_changes_release(&t.first);
-	content_changes_release(&t.idle);
+		content_changes_release(&t.own[i].changes);
+	content_changes_release(&t.first.changes);
+	content_changes_release(&t.idle.changes);
 	store_contents_release(&r->contents);
 	reading_parts_release(&r->readers);
 	chain_release(&r->chain);

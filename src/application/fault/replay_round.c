@@ -202,20 +202,45 @@ static struct content_changes replay_compare(struct replay_state *r)
 	return changes;
 }
 
-int replay_round(struct replay_state *r, int64_t records, int64_t least_ns,
-		 struct content_changes *out, struct err *e)
+static void replay_count_records(const struct replay_state *r,
+				 const struct watched *before, struct round_result *out)
 {
-	int64_t earliest_ns = clock_now(r->chain.ctx->clock) + least_ns;
+	SCOPED(view_release) struct view now;
 
-	*out = (struct content_changes){0};
+	r->chain.ctx->copy_view(r->chain.ctx->arg, &now);
+	for (size_t i = 0; now.watched && i < now.watched->n_topics; i++) {
+		const struct watched_topic *t = &now.watched->topics[i];
+		const int64_t n = t->n_readers
+					  ? t->written - watched_written(before, t->name)
+					  : 0;
+		bool is_foreign = true;
+
+		for (size_t k = 0; k < r->readers.len; k++)
+			is_foreign &= !text_list_has(&r->readers.at[k].topics_written,
+						     t->name);
+		out->records += n;
+		out->foreign_records += is_foreign ? n : 0;
+	}
+}
+
+int replay_round(struct replay_state *r, int64_t records, int64_t least_ns,
+		 struct round_result *out, struct err *e)
+{
+	const int64_t began_ns = clock_now(r->chain.ctx->clock);
+	SCOPED(view_release) struct view before;
+
+	r->chain.ctx->copy_view(r->chain.ctx->arg, &before);
+	*out = (struct round_result){};
 	if (replay_restart(r, records, e) < 0 || replay_await_readers(r, e) < 0)
 		return -1;
 	for (size_t i = 0; i < r->readers.len; i++)
 		if (r->states[i].outcome >= REPLAY_NOT_COMMITTED &&
 		    replay_restore(r, i, e) < 0)
 			return -1;
-	if (replay_await_calm(r, earliest_ns, e) < 0)
+	if (replay_await_calm(r, began_ns + least_ns, e) < 0)
 		return -1;
-	*out = replay_compare(r);
+	out->changes = replay_compare(r);
+	out->lasted_ns = clock_now(r->chain.ctx->clock) - began_ns;
+	replay_count_records(r, before.watched, out);
 	return 0;
 }

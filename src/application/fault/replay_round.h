@@ -40,11 +40,18 @@ struct replay_state {
 	bool has_lost_store;
 };
 
+struct round_result {
+	struct content_changes changes;
+	int64_t lasted_ns;
+	/* the new records in the topics that are read; and in those of them that no reader writes, which a replay cannot have caused */
+	int64_t records, foreign_records;
+};
+
 /*
  * Of the readers whose outcome the caller has set to REPLAY_UNDER_WAY. Each partition is set back by `records`. The round lasts
  * at least `least_ns`. Afterwards every reader runs, and has the offsets that it had before.
  */
 int replay_round(struct replay_state *r, int64_t records, int64_t least_ns,
-		 struct content_changes *out, struct err *e);
+		 struct round_result *out, struct err *e);
 
 #endif

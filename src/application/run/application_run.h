@@ -49,6 +49,8 @@ struct application_run {
 	struct invariant_watch invariants;
 	/* when the requests last went on after a pause; 0: they never paused */
 	int64_t resumed_ns;
+	/* when they last paused for an action; or NULL */
+	struct watched *paused;
 	bool is_poisoned;
 };
 
@@ -139,7 +141,7 @@ enum drain_purpose {
 };
 
 void running_pause_requests(struct running_scenario *r);
-/* While no request is sent. 1: the application has done all its work; 0: some is left, and does not get done. */
+/* While no request is sent. 1: the application has done the work that it had, and for an invariant has no other; 0: some is left. */
 int running_drain(struct running_scenario *r, enum drain_purpose purpose, struct err *e);
 void running_resume_requests(struct running_scenario *r);
 

@@ -2,6 +2,7 @@
 #include "application/run/application_run.h"
 
 #include "application/connect/connect_watch.h"
+#include "model/run/watched.h"
 
 static void application_stop_connect(struct application_run *app)
 {
@@ -38,6 +39,7 @@ static void application_stop(struct running_scenario *r)
 	client_waits_release(&app->client_waits);
 	ids_release(&app->invariants.broken);
 	free(app->paces);
+	watched_free(app->paused);
 	*app = (struct application_run){};
 }
 
@@ -109,11 +111,14 @@ static int application_drain_before(struct running_scenario *r,
 				    const struct action_plan *a, struct action_ctx *ctx,
 				    struct err *e)
 {
+	struct application_run *app = application_of(r);
 	bool replays = action_traits(a->kind) & ACTION_REPLAYS;
 	int64_t from_ns = clock_now(&r->clock);
 
 	running_stage(r, "the requests pause until the application has done its work");
 	running_pause_requests(r);
+	watched_free(app->paused);
+	ctx->paused = app->paused = running_watched(r);
 
 	int is_drained = running_drain(r, replays ? DRAIN_FOR_REPLAY : DRAIN_FOR_POISON,
 				       e);

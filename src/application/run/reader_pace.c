@@ -89,6 +89,12 @@ void reader_pace_add(struct reader_pace *p, struct pace_sample s)
 		p->level_ns = s.at_ns;
 	if (is_level && !p->paused.at_ns)
 		p->busy_from.at_ns = 0;
+	if (p->paused.at_ns && !p->lately[0].at_ns)
+		p->lately[0] = p->lately[1] = p->paused;
+	if (p->paused.at_ns && s.at_ns - p->lately[1].at_ns > AUTO_COMMIT_NS) {
+		p->lately[0] = p->lately[1];
+		p->lately[1] = s;
+	}
 	p->last = s;
 }
 
@@ -123,17 +129,26 @@ enum pace_state reader_pace_state(const struct reader_pace *p)
 	return p->last.at_ns - p->level_ns > patience_ns ? PACE_BEHIND : PACE_UNKNOWN;
 }
 
-static bool reader_pace_has_other_source(const struct reader_pace *p)
+/* The records a second that it gets without the requests. Those that were under way at the pause soon do not count any more. */
+static double reader_pace_other_per_s(const struct reader_pace *p)
 {
+	return p->lately[0].at_ns ? pace_inflow(&p->lately[0], &p->last) : 0;
+}
+
+/* It does not catch up even without the requests. While its pace is unknown, that is assumed if they have made no difference. */
+static bool reader_pace_is_swamped(const struct reader_pace *p)
+{
+	const double per_s = reader_pace_per_s(p);
+	const double most = per_s > 0 ? per_s : pace_inflow(&p->first, &p->paused);
+
 	return p->last.at_ns - p->paused.at_ns > AUTO_COMMIT_NS &&
-	       pace_inflow(&p->paused, &p->last) >
-		       0.8 * pace_inflow(&p->first, &p->paused);
+	       PACE_LEAST_OVERLOAD * reader_pace_other_per_s(p) > most;
 }
 
 bool reader_pace_is_draining(const struct reader_pace *p)
 {
 	return p->paused.at_ns && p->level_ns <= p->paused.at_ns &&
-	       !reader_pace_has_other_source(p) &&
+	       !reader_pace_is_swamped(p) &&
 	       (p->last.commits || p->last.at_ns - p->paused.at_ns < FIRST_COMMIT_NS);
 }
 
@@ -147,9 +162,13 @@ double reader_pace_per_s(const struct reader_pace *p)
 
 double reader_pace_overload(const struct reader_pace *p)
 {
-	double per_s = reader_pace_per_s(p);
+	const double per_s = reader_pace_per_s(p), other = reader_pace_other_per_s(p);
+	const double inflow = pace_inflow(&p->first, &p->paused);
+	const double least_spare = per_s - per_s / PACE_LEAST_OVERLOAD;
 
-	if (!p->paused.at_ns || per_s <= 0 || reader_pace_has_other_source(p))
+	if (!p->paused.at_ns || per_s <= 0 ||
+	    (reader_pace_is_swamped(p) && other > 0.8 * inflow))
 		return 0;
-	return pace_inflow(&p->first, &p->paused) / per_s;
+	return (inflow - other) /
+	       (per_s - other > least_spare ? per_s - other : least_spare);
 }

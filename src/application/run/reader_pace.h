@@ -31,6 +31,8 @@ struct pace_sample {
 struct reader_pace {
 	/* `paused`: the last one before the requests paused; its time is 0 if they have not */
 	struct pace_sample first, last, paused;
+	/* In the pause: what has come since the first is of another source. The second replaces it after some seconds. */
+	struct pace_sample lately[2];
 	/* the commit since which it has had a backlog, and the last one; their time is 0 if there is none */
 	struct pace_sample busy_from, busy_to;
 	int64_t written[PACE_SAMPLES];
@@ -57,7 +59,7 @@ enum pace_state reader_pace_state(const struct reader_pace *p);
 bool reader_pace_is_draining(const struct reader_pace *p);
 /* Records a second; 0: unknown. */
 double reader_pace_per_s(const struct reader_pace *p);
-/* How many times more it got than it can process; 0: unknown, or its records do not come from the requests. */
+/* How many times more the requests gave it than it can process beside its other records; 0: unknown, or they are not its trouble. */
 double reader_pace_overload(const struct reader_pace *p);
 
 #endif

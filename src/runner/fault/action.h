@@ -67,8 +67,9 @@ struct action_ctx {
 	int phase, action;                      /* written into the events */
 	/* It is no part of a run: conditions are about all topics of the cluster, which may be none. */
 	bool is_single;
-	/* For ACTION_REPLAYS: the requests pause, and the application has done all its work. */
+	/* For ACTION_REPLAYS: the requests pause, and the application has done their work. The offsets when the pause began, or NULL. */
 	bool is_drained;
+	const struct watched *paused;
 
 	/* enum deviation of known_faults.h; shared. NULL: nothing is withheld. */
 	atomic_int *deviation;

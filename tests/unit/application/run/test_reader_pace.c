@@ -7,14 +7,17 @@
 static const struct simulated_reader {
 	/* `commit_ms` 0: after each batch, which is all that is there */
 	int start_ms, record_ms, commit_ms, delay_ms;
-	bool has_other_source, is_paused;
+	/* of each ten records, those that no request causes */
+	int others;
+	bool is_paused;
 	double overload;
 } readers[] = {
-	{0, 10, 0, 0, false, false, 0},       {0, 10, 5000, 0, false, false, 0},
-	{4900, 10, 5000, 0, false, false, 0}, {0, 10, 5000, 3000, false, false, 0},
-	{0, 10, 30000, 0, false, true, 0},    {0, 700, 0, 0, false, true, 7},
-	{3000, 700, 0, 0, false, true, 7},    {0, 700, 5000, 0, false, true, 7},
-	{0, 200, 100, 0, false, true, 2},     {0, 700, 5000, 0, true, true, 0},
+	{0, 10, 0, 0, 0, false, 0},       {0, 10, 5000, 0, 0, false, 0},
+	{4900, 10, 5000, 0, 0, false, 0}, {0, 10, 5000, 3000, 0, false, 0},
+	{0, 10, 30000, 0, 0, true, 0},    {0, 700, 0, 0, 0, true, 7},
+	{3000, 700, 0, 0, 0, true, 7},    {0, 700, 5000, 0, 0, true, 7},
+	{0, 200, 100, 0, 0, true, 2},     {0, 700, 5000, 0, 10, true, 0},
+	{0, 200, 100, 0, 3, true, 3.5},   {0, 200, 5000, 0, 3, true, 3.5},
 };
 
 struct reader_progress {
@@ -38,7 +41,8 @@ LOOP_TEST(only_a_slow_reader_is_overloaded, ARRAY_LEN(readers))
 	struct reader_pace p = {0};
 
 	for (int ms = 1; ms < 200000; ms++) {
-		s.written += ms % 100 == 0 && (!p.paused.at_ns || r->has_other_source);
+		s.written += ms % 100 == 0 &&
+			     (!p.paused.at_ns || ms / 100 % 10 < r->others);
 		work(r, &s, ms);
 		if (ms % 250)
 			continue;
