@@ -68,7 +68,12 @@ static struct message client_count(const struct findings *f, const struct subjec
 
 	if (!n && subject_doubt_code(f, s, kind))
 		return subject_doubt(f, s, kind).text;
-	return kind == DAMAGE_LOST ? MESSAGE(APP_LOST, n) : MESSAGE(APP_DOUBLED, n);
+	if (kind == DAMAGE_LOST)
+		return MESSAGE(APP_LOST, n);
+	if (!s->tally.maybe_duplicated)
+		return MESSAGE(APP_DOUBLED, n);
+	return n ? MESSAGE(CAPTURED_TWICE_LEAST, n)
+		 : MESSAGE(CAPTURED_TWICE_UNKNOWN, s->tally.maybe_duplicated);
 }
 
 static struct message client_counts(const struct findings *f, const struct subject *s)

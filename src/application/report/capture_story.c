@@ -8,19 +8,25 @@ enum { CLIENTS_SHOWN = 30, ERRORS_SHOWN = 6, DAMAGES_SHOWN = 8 };
 
 /* ---- records ---- */
 
+static struct message captured_duplicates_text(const struct tally *n, bool is_open)
+{
+	if (!is_open && !n->maybe_duplicated)
+		return MESSAGE(CAPTURED_TWICE, n->duplicated);
+	if (n->duplicated)
+		return MESSAGE(CAPTURED_TWICE_LEAST, n->duplicated);
+	return is_open ? MESSAGE_PLAIN(CAPTURED_TWICE_OPEN)
+		       : MESSAGE(CAPTURED_TWICE_UNKNOWN, n->maybe_duplicated);
+}
+
 static struct message captured_records_text(const struct tally *n, bool is_lost_open,
 					    bool is_duplicated_open)
 {
 	struct message lost = !is_lost_open ? MESSAGE(CAPTURED_LOST, n->lost)
 			      : n->lost     ? MESSAGE(CAPTURED_LOST_LEAST, n->lost)
 					    : MESSAGE_PLAIN(CAPTURED_LOST_OPEN);
-	struct message twice = !is_duplicated_open
-				       ? MESSAGE(CAPTURED_TWICE, n->duplicated)
-			       : n->duplicated
-				       ? MESSAGE(CAPTURED_TWICE_LEAST, n->duplicated)
-				       : MESSAGE_PLAIN(CAPTURED_TWICE_OPEN);
 
-	return MESSAGE(CAPTURED_RECORDS, n->acked, lost, twice);
+	return MESSAGE(CAPTURED_RECORDS, n->acked, lost,
+		       captured_duplicates_text(n, is_duplicated_open));
 }
 
 static struct message captured_time(const struct findings *f, int64_t at_ns)

@@ -20,6 +20,7 @@
 	X(CAPTURED_LOST_OPEN, "losses not observed", "о потерях нет полных данных") \
 	X(CAPTURED_TWICE, "{0} duplicated", "сохранено дважды: {0}") \
 	X(CAPTURED_TWICE_LEAST, "at least {0} duplicated", "сохранено дважды не менее {0}") \
+	X(CAPTURED_TWICE_UNKNOWN, "not known whether {0} {0:is|are} duplicated", "неизвестно, есть ли дубликаты среди одинаковых записей ({0})") \
 	X(CAPTURED_TWICE_OPEN, "duplicates not observed", "о дубликатах нет полных данных") \
 	X(CAPTURED_LOST_OF, "{0} of {1} acknowledged {1:record|records} of captured clients lost", \
 	  "клиенты в захваченном трафике: потеряно {0} из {1} подтверждённых записей") \

@@ -163,6 +163,9 @@ static struct message count_of_subject(const struct findings *f, const struct su
 		return MESSAGE(CAPTURED_COUNT_OPEN,
 			       is_lost ? MESSAGE_PLAIN(CAPTURED_LOST_OPEN)
 				       : MESSAGE_PLAIN(CAPTURED_TWICE_OPEN));
+	if (!is_lost && !n && s->tally.maybe_duplicated)
+		return MESSAGE(CAPTURED_COUNT_OPEN, MESSAGE(CAPTURED_TWICE_UNKNOWN,
+							    s->tally.maybe_duplicated));
 	return MESSAGE_OF(is_lost ? MSG_CAPTURED_LOST_OF : MSG_CAPTURED_TWICE_OF, n, of);
 }
 

@@ -204,8 +204,7 @@ static struct record_fate record_fate_of(const struct send *first)
 
 	for (const struct send *s = first; s; s = s->is_doubtful ? NULL : s->again) {
 		bool is_unknown = s->place == PLACE_REMOVED || s->place == PLACE_NOT_READ;
-		bool is_recognised = s->again &&
-				     batches_are_one_write(s->batch, s->again->batch);
+		bool is_recognised = s->again && pair_is_one_write(s);
 
 		fate.last = s;
 		if (s->batch->is_acknowledged || !fate.acknowledged)

@@ -2,12 +2,13 @@
  * captured_repeats.c - which sends are one record that a client sent again, and which are events
  * with equal content.
  *
- * A client repeats only what it has not heard of, so only such a send gets a repetition. Batches
- * and partitions do not matter, because retries may be batched and distributed anew. A pair is
- * certain unless the client also sends equal records without such a cause.
+ * A client repeats only what it has not heard of, or not in time, so only such a send gets a
+ * repetition. Batches and partitions do not matter, because retries may be batched and distributed
+ * anew. A pair is certain unless the client also sends equal records without such a cause.
  */
 #include "application/analyse/capture/captured_sends.h"
 #include "base/mem.h"
+#include "model/run/client_habits.h"
 
 enum {
 	/* how many earlier sends of equal content are tried for a later one */
@@ -18,6 +19,9 @@ enum {
 
 /* No client gives up a request sooner. */
 #define TIMEOUT_LEAST_NS (500 * NS_PER_MS)
+
+/* Later timestamps tell no time, and would overflow as nanoseconds. */
+constexpr int64_t TIMESTAMP_MOST_MS = INT64_C(1) << 42;
 
 /* ---- the rules ---- */
 
@@ -57,6 +61,15 @@ static bool batch_is_of_new_process(const struct sent_batch *first,
 	       !batches_are_one_write(first, again);
 }
 
+/* A record that is stored together with the offsets of its input is not made again. Schema Registry
+ * writes the same empty record whenever it becomes the leader, or a write has failed. */
+static bool batch_explains_equals(const struct sent_batch *b)
+{
+	return (b->row.flags & WRITE_TRANSACTIONAL &&
+		b->connection->client->commits_in_transactions) ||
+	       strcmp(b->topic, "_schemas") == 0;
+}
+
 static bool send_may_be_repeated(const struct send *s, enum repeat_rule rule)
 {
 	/* Two records without a timestamp do not have the same one. */
@@ -72,6 +85,8 @@ static bool send_may_be_repeated(const struct send *s, enum repeat_rule rule)
 		return batch_may_be_late(s->batch) && s->batch->row.producer_id < 0;
 	case REPEATS_OTHER_CLIENT:
 		return batch_is_unheard(s->batch) && s->place != PLACE_NONE;
+	case REPEATS_WAITING:
+	case REPEATS_SLOW:
 	case REPEAT_RULES: break;
 	}
 	return false;
@@ -88,7 +103,7 @@ static bool batch_repeats(const struct sent_batch *first, const struct sent_batc
 	bool is_overdue = has_waited && at_ns < first->row.done_ns;
 
 	if (first == again)
-		return false;
+		return rule == REPEATS_UNUSUAL && again->is_after_fault;
 	switch (rule) {
 	case REPEATS_UNHEARD:
 	case REPEATS_ANEW:
@@ -99,6 +114,8 @@ static bool batch_repeats(const struct sent_batch *first, const struct sent_batc
 		       is_overdue;
 	case REPEATS_UNUSUAL: return again->is_after_fault;
 	case REPEATS_OTHER_CLIENT: return c->client != again->connection->client;
+	case REPEATS_WAITING:
+	case REPEATS_SLOW:
 	case REPEAT_RULES: break;
 	}
 	return false;
@@ -183,7 +200,87 @@ static struct send_list sends_with_equals(const struct sends *sends)
 	return l;
 }
 
+/* ---- habits ---- */
+
+/* How a client writes to a topic. */
+struct habit {
+	const struct captured_client *client;
+	size_t topic;
+	uint64_t batches, records, equals;
+	bool has_equals_before_faults;
+	/* A record was created at the latest so long after its timestamp, on the clock of the run. */
+	int64_t clock_ns;
+	/* the last timestamp; the longest time between two before the first fault, 0: unknown */
+	int64_t stamp_ns, gap_ns;
+};
+
+struct habits {
+	struct habit *at;
+	size_t len;
+};
+
+static void habits_release(struct habits *all)
+{
+	free(all->at);
+}
+
+static struct habit *habit_of(struct habits *all, const struct sent_batch *b)
+{
+	for (size_t i = 0; i < all->len; i++)
+		if (all->at[i].client == b->connection->client &&
+		    all->at[i].topic == b->topic_index)
+			return &all->at[i];
+	*GROW(all->at, all->len) = (struct habit){.client = b->connection->client,
+						  .topic = b->topic_index,
+						  .clock_ns = INT64_MAX};
+	return &all->at[all->len - 1];
+}
+
+static bool send_tells_time(const struct send *s)
+{
+	return s->timestamp_ms >= 0 && s->timestamp_ms < TIMESTAMP_MOST_MS;
+}
+
+/* The gap after the first batch does not count, because that has waited for the client's start. */
+static void habit_add_batch(struct habit *h, const struct sent_batch *b)
+{
+	for (const struct send *s = b->sends; s < b->sends + b->row.records; s++) {
+		if (!send_tells_time(s))
+			continue;
+		const int64_t stamp_ns = s->timestamp_ms * NS_PER_MS;
+
+		h->clock_ns = ns_min(h->clock_ns, b->row.sent_ns - stamp_ns);
+		if (h->batches > 1 && !b->is_after_fault)
+			h->gap_ns = ns_max(h->gap_ns, llabs(stamp_ns - h->stamp_ns));
+		h->stamp_ns = stamp_ns;
+	}
+	h->batches++;
+	h->records += b->row.records;
+}
+
+static struct habits habits_find(const struct sends *sends)
+{
+	struct habits habits = {};
+
+	for (size_t i = 0; i < sends->n_batches; i++)
+		habit_add_batch(habit_of(&habits, &sends->batches[i]),
+				&sends->batches[i]);
+	return habits;
+}
+
 /* ---- pairs ---- */
+
+/* False: `again` already leads to `first`, as pairs by timestamp may run against the order of sending. */
+static bool sends_link(struct send *first, struct send *again, enum repeat_rule rule)
+{
+	for (const struct send *s = again; s; s = s->again)
+		if (s == first)
+			return false;
+	first->again = again;
+	first->rule = (uint8_t)rule;
+	again->is_repetition = true;
+	return true;
+}
 
 /* `open` has room for the group. */
 static void group_link(struct send_list group, enum repeat_rule rule, struct send **open)
@@ -194,51 +291,80 @@ static void group_link(struct send_list group, enum repeat_rule rule, struct sen
 		struct send *s = group.at[i];
 
 		for (size_t k = n_open;
-		     !s->is_repetition && k > 0 && n_open - k < CANDIDATES_TRIED; k--) {
-			if (!batch_repeats(open[k - 1]->batch, s->batch, rule))
-				continue;
-			open[k - 1]->again = s;
-			open[k - 1]->rule = (uint8_t)rule;
-			s->is_repetition = true;
-			memmove(&open[k - 1], &open[k],
-				(n_open-- - k) * sizeof(struct send *));
-		}
+		     !s->is_repetition && k > 0 && n_open - k < CANDIDATES_TRIED; k--)
+			if (batch_repeats(open[k - 1]->batch, s->batch, rule) &&
+			    sends_link(open[k - 1], s, rule))
+				memmove(&open[k - 1], &open[k],
+					(n_open-- - k) * sizeof(struct send *));
 		if (!s->again && send_may_be_repeated(s, rule))
 			open[n_open++] = s;
 	}
 }
 
+/* Has the application made `next` because it had waited too long for `first`, in the client's queue or at the broker? A report
+ * that is made at fixed times may just have stopped changing. Kafka Streams and Connect take their timestamps from their input. */
+static bool send_follows_wait(const struct habit *h, const struct send *first,
+			      const struct send *next, enum repeat_rule rule)
+{
+	const char *id = first->batch->connection->client_id;
+
+	if (!send_tells_time(first) || !send_tells_time(next))
+		return false;
+	const int64_t apart_ns = (next->timestamp_ms - first->timestamp_ms) * NS_PER_MS;
+	const int64_t waited_ns = first->batch->row.done_ns -
+				  (first->timestamp_ms * NS_PER_MS + h->clock_ns);
+
+	if (apart_ns < TIMEOUT_LEAST_NS || waited_ns < TIMEOUT_LEAST_NS)
+		return false;
+	return rule == REPEATS_SLOW ||
+	       (apart_ns < waited_ns && h->gap_ns &&
+		apart_ns > h->gap_ns + h->gap_ns / 2 && !client_id_is_streams(id) &&
+		!client_id_task(id) && !batch_explains_equals(first->batch));
+}
+
+/* In the order of their creation: both may be in one batch, and the second may overtake the first. */
+static void sends_link_waits(struct send_list *l, struct habits *habits,
+			     enum repeat_rule rule)
+{
+	send_list_sort(l, SAME_TIMESTAMP);
+	for (size_t i = 1; i < l->len; i++) {
+		struct send *first = l->at[i - 1], *next = l->at[i];
+
+		if (!first->again && !next->is_repetition &&
+		    !sends_compare(first, next, SAME_CLIENT) &&
+		    send_follows_wait(habit_of(habits, first->batch), first, next, rule))
+			(void)sends_link(first, next, rule);
+	}
+}
+
 static enum likeness rule_likeness(enum repeat_rule rule)
 {
-	return rule <= REPEATS_GIVEN_UP       ? SAME_TIMESTAMP
-	       : rule == REPEATS_OTHER_CLIENT ? SAME_HASH
-					      : SAME_CLIENT;
+	if (rule <= REPEATS_GIVEN_UP)
+		return SAME_TIMESTAMP;
+	return rule == REPEATS_OTHER_CLIENT ? SAME_HASH : SAME_CLIENT;
+}
+
+static void sends_link_by(struct send_list *l, enum repeat_rule rule)
+{
+	struct send **open = xcalloc(l->len + 1, sizeof(struct send *));
+	struct send_list group;
+
+	send_list_sort(l, rule_likeness(rule));
+	for (size_t i = 0; i < l->len; i += group.len) {
+		group = send_list_group(l, i);
+		group_link(group, rule, open);
+	}
+	free(open);
 }
 
 /* ---- doubts ---- */
 
-/* How often a client sends equal records to a topic. */
-struct habit {
-	const struct captured_client *client;
-	size_t topic;
-	uint64_t records, equals;
-	bool has_equals_before_faults;
-};
-
-struct habits {
-	struct habit *at;
-	size_t len;
-};
-
-static struct habit *habit_of(struct habits *all, const struct sent_batch *b)
+/* Without a fault, a long wait rather shows that the timestamps are not the times of creation. */
+static bool pair_has_cause(const struct send *s)
 {
-	for (size_t i = 0; i < all->len; i++)
-		if (all->at[i].client == b->connection->client &&
-		    all->at[i].topic == b->topic_index)
-			return &all->at[i];
-	*GROW(all->at, all->len) = (struct habit){.client = b->connection->client,
-						  .topic = b->topic_index};
-	return &all->at[all->len - 1];
+	if (s->rule == REPEATS_WAITING || s->rule == REPEATS_SLOW)
+		return s->again->batch->is_after_fault;
+	return s->rule <= REPEATS_ANEW;
 }
 
 /* How many records it has beyond the first, if the pairs that are of its likeness hold. What a new
@@ -248,23 +374,23 @@ static size_t group_count_equals(struct send_list group)
 	size_t pairs = 0;
 
 	for (size_t i = 0; i < group.len; i++)
-		pairs += (group.at[i]->again && group.at[i]->rule < REPEATS_LATE &&
+		pairs += (group.at[i]->again && pair_has_cause(group.at[i]) &&
 			  rule_likeness(group.at[i]->rule) >= group.order) ||
 			 (i + 1 < group.len &&
 			  batch_is_of_new_process(group.at[i]->batch,
 						  group.at[i + 1]->batch));
-	return group.len - 1 - pairs;
+	return pairs < group.len ? group.len - 1 - pairs : 0;
 }
 
-/* Where equal records are usual, a write that was acknowledged in time gives no reason for a doubt. */
+/* Where equal records are usual, only a write that may have timed out gives a reason for a doubt. */
 static void send_doubt_pair(struct send *s, bool are_equals_usual)
 {
-	if (batches_are_one_write(s->batch, s->again->batch))
+	if (pair_is_one_write(s))
 		return;
 	s->again->is_repetition = false;
 	s->is_doubtful = true;
 	if (are_equals_usual &&
-	    (s->rule == REPEATS_UNUSUAL ||
+	    (s->rule == REPEATS_UNUSUAL || s->rule == REPEATS_SLOW ||
 	     (s->rule == REPEATS_GIVEN_UP && !batch_may_be_late(s->batch))))
 		s->again = NULL;
 }
@@ -276,16 +402,12 @@ static bool pair_may_be_certain(const struct send *s)
 		       : s->rule < REPEATS_LATE;
 }
 
-static struct habits habits_find(const struct sends *sends, const struct send_list *l)
+static void habits_count_equals(struct habits *habits, const struct send_list *l)
 {
-	struct habits habits = {0};
 	struct send_list group;
 
-	for (size_t i = 0; i < sends->n_batches; i++)
-		habit_of(&habits, &sends->batches[i])->records +=
-			sends->batches[i].row.records;
 	for (size_t i = 0; i < l->len; i += group.len) {
-		struct habit *h = habit_of(&habits, l->at[i]->batch);
+		struct habit *h = habit_of(habits, l->at[i]->batch);
 		size_t equals;
 
 		group = send_list_group(l, i);
@@ -294,43 +416,36 @@ static struct habits habits_find(const struct sends *sends, const struct send_li
 		if (equals && !group.at[1]->batch->is_after_fault)
 			h->has_equals_before_faults = true;
 	}
-	return habits;
 }
 
+/* A wait is weaker evidence than a missing response: one equal record without a cause, of any content, puts it in doubt. */
 static void sends_doubt_pairs(const struct sends *sends, struct send_list *l,
 			      enum likeness likeness)
 {
-	struct habits habits;
+	SCOPED(habits_release) struct habits habits = habits_find(sends);
 	struct send_list group;
 
 	send_list_sort(l, likeness);
-	habits = habits_find(sends, l);
+	habits_count_equals(&habits, l);
 	for (size_t i = 0; i < l->len; i += group.len) {
-		const struct habit *h = habit_of(&habits, l->at[i]->batch);
-		bool are_usual = h->has_equals_before_faults ||
-				 h->equals * EQUAL_ONE_IN > h->records;
-
 		group = send_list_group(l, i);
-		if (!are_usual && !group_count_equals(group))
-			continue;
-		for (size_t k = 0; k < group.len; k++)
-			if (group.at[k]->again &&
-			    rule_likeness(group.at[k]->rule) == likeness)
-				send_doubt_pair(group.at[k], are_usual);
+
+		const struct habit *h = habit_of(&habits, l->at[i]->batch);
+		const bool are_usual = h->has_equals_before_faults ||
+				       h->equals * EQUAL_ONE_IN > h->records;
+		const bool has_equals = are_usual || group_count_equals(group);
+
+		for (size_t k = 0; k < group.len; k++) {
+			struct send *s = group.at[k];
+
+			if (s->again && rule_likeness(s->rule) == likeness &&
+			    (has_equals || (s->rule == REPEATS_WAITING && h->equals)))
+				send_doubt_pair(s, are_usual);
+		}
 	}
-	free(habits.at);
 }
 
 /* ---- equal records that are no retries ---- */
-
-/* A record that is stored together with the offsets of its input is not made again. Schema Registry
- * writes the same empty record whenever it becomes the leader, or a write has failed. */
-static bool batch_explains_equals(const struct sent_batch *b)
-{
-	return (b->row.flags & WRITE_TRANSACTIONAL &&
-		b->connection->client->commits_in_transactions) ||
-	       strcmp(b->topic, "_schemas") == 0;
-}
 
 /* Both are in one transaction, which was committed although the capture has not seen that. */
 static bool pair_is_in_one_transaction(const struct send *s)
@@ -341,7 +456,7 @@ static bool pair_is_in_one_transaction(const struct send *s)
 	       a->row.outcome == WRITE_ACKNOWLEDGED && s->place == PLACE_STORED &&
 	       !a->is_acknowledged && !b->is_acknowledged &&
 	       a->row.producer_id == b->row.producer_id && a->row.epoch == b->row.epoch &&
-	       !batches_are_one_write(a, b);
+	       !pair_is_one_write(s);
 }
 
 /* A new process cannot know what the old one has stored: that is at-least-once delivery. */
@@ -364,16 +479,14 @@ static void send_review_pair(struct send *s)
 
 void sends_find_repeats(struct sends *sends)
 {
-	struct send_list l = sends_with_equals(sends), group;
-	struct send **open = xcalloc(l.len + 1, sizeof(struct send *));
+	struct send_list l = sends_with_equals(sends);
+	SCOPED(habits_release) struct habits habits = habits_find(sends);
 
-	for (enum repeat_rule rule = 0; rule < REPEAT_RULES; rule++) {
-		send_list_sort(&l, rule_likeness(rule));
-		for (size_t i = 0; i < l.len; i += group.len) {
-			group = send_list_group(&l, i);
-			group_link(group, rule, open);
-		}
-	}
+	for (enum repeat_rule rule = 0; rule < REPEAT_RULES; rule++)
+		if (rule == REPEATS_WAITING || rule == REPEATS_SLOW)
+			sends_link_waits(&l, &habits, rule);
+		else
+			sends_link_by(&l, rule);
 	sends_doubt_pairs(sends, &l, SAME_CLIENT);
 	sends_doubt_pairs(sends, &l, SAME_TIMESTAMP);
 	for (size_t i = 0; i < l.len; i++)
@@ -382,6 +495,5 @@ void sends_find_repeats(struct sends *sends)
 	for (size_t i = 0; i < sends->len; i++)
 		if (sends->all[i].again)
 			send_review_pair(&sends->all[i]);
-	free(open);
 	free(l.at);
 }

@@ -46,8 +46,12 @@ enum repeat_rule {
 	REPEATS_GIVEN_UP,
 	/* no acknowledgement, and a new timestamp */
 	REPEATS_ANEW,
+	/* created while the first one waited for its acknowledgement, and out of the client's rhythm */
+	REPEATS_WAITING,
 	/* acknowledged, but perhaps too late; never certain */
 	REPEATS_LATE,
+	/* the first one has waited long; never certain */
+	REPEATS_SLOW,
 	/* Acknowledged, and sent again after the first fault by a client whose records differ
 	 * otherwise: it may repeat several writes because one has failed. Never certain. */
 	REPEATS_UNUSUAL,
@@ -90,6 +94,12 @@ struct sends {
 void sends_find_places(struct sends *sends, struct captured_run *run);
 /* Is one the repetition of the other, by producer id and sequence number? */
 bool batches_are_one_write(const struct sent_batch *a, const struct sent_batch *b);
+/* Is `again` the same write as `s`, and not another record of its batch? */
+static inline bool pair_is_one_write(const struct send *s)
+{
+	return s->batch < s->again->batch &&
+	       batches_are_one_write(s->batch, s->again->batch);
+}
 /* captured_repeats.c: sets the other members. */
 void sends_find_repeats(struct sends *sends);
 /* captured_partitions.c: sets `left_partition` of the clients. */

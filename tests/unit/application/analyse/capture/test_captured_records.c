@@ -276,6 +276,93 @@ TEST(a_retry_while_the_first_try_still_waits_is_not_passed)
 	kit_expect("2 0 0 pass inconclusive");
 }
 
+/* An idempotent client that writes a record every `gap_ms` before the fault. They take the offsets up to 3. */
+static struct kit_connection *write_steadily(const char *values, int gap_ms)
+{
+	struct kit_connection *c = kit_connect("p", 0);
+
+	c->producer_id = 7;
+	for (int i = 0; i < 4; i++, c->sequence++) {
+		SCOPED(text_free)
+		char *record = xasprintf("%c@%d", values[i], i * gap_ms);
+
+		kit_write(c, record, i, i * gap_ms);
+	}
+	return c;
+}
+
+/* The copies wait in the client until Kafka is back, at 31 s. */
+static const struct {
+	const char *values;
+	int gap_ms;
+	const char *first, *second, *counts;
+} queued[] = {
+	{"abcd", 100, "x@21000 x@24000 x@27000", "x@30000", "5 0 3 pass fail"},
+	{"abcd", 100, "x@21000 y@21100", "x@24000 y@24100", "6 0 2 pass fail"},
+	/* the second has overtaken the first */
+	{"abcd", 100, "x@24000", "x@21000", "5 0 1 pass fail"},
+	/* the last one was made after the acknowledgement */
+	{"abcd", 100, "x@21000 x@24000", "x@31100", "6 0 1 pass fail"},
+	{"abcd", 100, "x@21000", "x@31100", "6 0 0 pass inconclusive"},
+	/* a counter that is reported every 3 s, and stands still */
+	{"abcd", 3000, "x@21000 x@24000 x@27000", "x@30000", "8 0 0 pass inconclusive"},
+	/* heartbeats, in and out of their rhythm */
+	{"xxxx", 3000, "x@21000 x@24000 x@27000", "x@30000", "8 0 0 pass pass"},
+	{"xxxx", 100, "x@21000 x@24000", "x@27000", "7 0 0 pass inconclusive"},
+	/* the application has set the timestamp */
+	{"abcd", 100, "e f g h i j x@21000 x@21000", "y@21000",
+	 "13 0 0 pass inconclusive"},
+};
+
+LOOP_TEST(a_record_that_is_made_again_while_the_first_waits_is_a_duplicate,
+	  ARRAY_LEN(queued))
+{
+	const char *v = queued[_i].values;
+	const int gap_ms = queued[_i].gap_ms;
+	struct kit_connection *c = write_steadily(v, gap_ms);
+	SCOPED(text_free)
+	char *log = xasprintf("%c@0 %c@%d %c@%d %c@%d %s %s", v[0], v[1], gap_ms, v[2],
+			      2 * gap_ms, v[3], 3 * gap_ms, queued[_i].first,
+			      queued[_i].second);
+
+	kit_write(c, queued[_i].first, 4, 31000);
+	c->sequence++;
+	for (const char *at = queued[_i].first; *at; at++)
+		c->sequence += *at == ' ';
+	kit_write(c, queued[_i].second, c->sequence, 31100);
+	kit_log(0, log);
+	kit_expect(queued[_i].counts);
+}
+
+/* Both copies are in flight, and the library repeats them with their sequence numbers. */
+TEST(the_librarys_retries_do_not_hide_that_of_the_application)
+{
+	struct kit_connection *c = write_steadily("abcd", 100);
+
+	kit_produce(c, "x@21000", 21000);
+	c->sequence = 5;
+	kit_produce(c, "x@24000", 24000);
+	kit_finish(c, TRAFFIC_BROKER, 25000);
+	c = kit_connect("p", 31000);
+	c->producer_id = 7;
+	c->sequence = 4;
+	kit_write(c, "x@21000", 4, 31000);
+	c->sequence = 5;
+	kit_write(c, "x@24000", 5, 31010);
+	kit_log(0, "a@0 b@100 c@200 d@300 x@21000 x@24000");
+	kit_expect("5 0 1 pass fail");
+}
+
+TEST(duplicates_that_would_be_allowed_are_not_said_to_be_none)
+{
+	captured.run.run.header.plan.allows_redelivery = true;
+	kit_write(write_steadily("abcd", 3000), "x@21000 x@24000", 4, 31000);
+	kit_log(0, "a@0 b@3000 c@6000 d@9000 x@21000 x@24000");
+	kit_expect("6 0 0 pass pass");
+	STORY_HAS("not known whether 1 is duplicated");
+	ck_assert_ptr_null(strstr(kit_story(), "0 duplicated"));
+}
+
 TEST(a_retry_by_another_client_is_not_passed)
 {
 	struct kit_connection *c = write_unheard(kit_connect("producer-1", 0), "a@1");

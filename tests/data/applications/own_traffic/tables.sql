@@ -1,0 +1,1 @@
+create table archive (value text primary key);
