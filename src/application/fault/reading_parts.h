@@ -66,7 +66,7 @@ int64_t reading_part_progress(struct reading_parts *all, const struct reading_pa
 [[nodiscard]] int reading_part_await_commit(struct reading_parts *all,
 					    const struct reading_part *p, int64_t records,
 					    int64_t until_ns, struct err *e);
-/* Sets its commits back by this number of records from the noted ones. False: Kafka has refused one. */
+/* Sets its commits back to this number of records before the pause of the requests; with 0, to the noted ones. False: Kafka has refused one. */
 bool reading_part_set_back(struct reading_parts *all, const struct reading_part *p,
 			   int64_t records);
 
