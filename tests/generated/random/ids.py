@@ -48,6 +48,16 @@ class Stage:
             return False
         return self.lacks(seq) and table.has(seq) and (table.passes_on or not table.planned.get("is_role_given"))
 
+    def deletes_rows(self, accepted: set[int]) -> bool:
+        """It lacks an id that it had before the first fault, and nobody has said that it keeps them."""
+        seen = accepted.intersection(range(self.planned.get("seen_from", 0), self.planned.get("seen_until", 0)))
+        is_table = self.planned.get("place", self.planned["kind"]) == "table"
+        return is_table and not self.planned.get("is_role_given") and any(seq > min(self.copies, default=seq) for seq in seen - self.copies.keys())
+
+    def may_await(self, seq: int) -> bool:
+        """The application writes this topic itself, and no later id has overtaken this one."""
+        return not self.parent and self.planned["kind"] == "topic" and seq > max(self.copies, default=seq)
+
     def branch(self) -> list[Stage]:
         """From the request to this stage."""
         return [*(self.parent.branch() if self.parent else []), self]
@@ -91,6 +101,9 @@ class Ids:
         self.waiting = {seq for seq in uncommitted - self.excused - self.set_aside if any(s.lacks(seq) for s in self.stages)}
         self.in_outbox = {seq for seq in self.accepted - self.excused - self.set_aside - self.waiting if any(s.awaits_row(seq) for s in self.stages)}
         self.waiting |= self.in_outbox
+        left = self.accepted - self.excused - self.set_aside
+        self.deleted = {seq for s in self.stages if s.deletes_rows(self.accepted) for seq in left if s.lacks(seq) and (not s.parent or s.parent.has(seq))}
+        self.waiting |= self.deleted | {seq for seq in left if workload["ask"] != "record" and any(s.may_await(seq) for s in self.stages)}
 
     def usual_branches(self, run: Recording, rows: list[tuple[int, ...]]) -> list[list[int]]:
         """Topics beside the path that get a few of the ids instead of the last stage, well before the first fault."""

@@ -2,9 +2,11 @@
 
 from bisect import bisect_left
 from collections import Counter
+from collections.abc import Iterator
 from functools import cache, cached_property
 from itertools import pairwise
 from typing import NamedTuple
+from urllib.parse import urlsplit
 
 from recording import (
     ACKED,
@@ -22,7 +24,9 @@ from recording import (
 )
 from remarks import Remarks
 from retention import is_tombstone
-from spans import FOREVER, MS, SECOND
+from spans import FOREVER, MS, SECOND, Spans, between, where
+
+PAUSE_EDGES = (("pause", "requested"), ("unpause", "effective"))
 
 
 class Outage(NamedTuple):
@@ -142,6 +146,26 @@ class Service:
                 joined.discard(member)
         return max(surely.values(), default=0), max(maybe.values(), default=0)
 
+    @cached_property
+    def pauses(self) -> Spans:
+        """When kchaos held the requests to an application back, or had paused their service to prepare its kill."""
+        if self.plane not in ("http", "command", "record"):
+            return Spans()
+        marks = [(e["t"], e["text"]) for e in self.run.events("run") if e["text"] in ("requests paused", "requests go on")]
+        host = urlsplit(self.workload["target"]).hostname if self.plane == "http" else None
+        services = {service["id"] for service in self.run.companions if service["name"] == host}
+        steps = [(e["t"], e["kind"]) for e in self.run.events("action") if services.intersection(e["nodes"]) and (e["kind"], e["step"]) in PAUSE_EDGES]
+        restarts = where([(e["t"], e["step"]) for e in self.run.events("action", kind="restart-application")], lambda step: step == "requested")
+        return where(marks, lambda text: text == "requests paused") | (where(steps, lambda kind: kind == "pause") & restarts)
+
+    def gaps(self, successes: list[int]) -> Iterator[tuple[int, int]]:
+        """The times between successes and pauses. No pause ends the last one."""
+        for begin, end in pairwise([self.started, *successes, FOREVER]):
+            if self.pauses and end != FOREVER:
+                yield from (between(begin, end) - self.pauses).spans
+            else:
+                yield begin, end
+
     def outages_of(self, partition: int, with_young: bool = False) -> list[Outage]:
         """A record for which the client found no partition is missed in each."""
         rows = [row for row in self.rows if row.partition in (partition, -1)]
@@ -154,7 +178,7 @@ class Service:
         if self.plane == "consume":
             successes = [receipt.at for receipt in self.receipts if receipt.partition == partition]
         outages: list[Outage] = []
-        for begin, end in pairwise([self.started, *sorted(successes), FOREVER]):
+        for begin, end in self.gaps(sorted(successes)):
             inside = missed[bisect_left(missed_at, begin) : bisect_left(missed_at, end)]
             until = self.run.measurement.end if end == FOREVER else end
             if not inside or until - max(begin, measured.start) <= self.late_after:

@@ -619,7 +619,7 @@ class Expectation:
             "K958": lambda: any(s.is_read and not s.copies for s in stages),
             "K959": lambda: any(not s.is_read for s in stages),
             "K960": lambda: any(not ids.is_drained or ids.has_old_backlog or bool(ids.waiting) for ids in self.facts.ids.values()),
-            "K981": lambda: any(ids.in_outbox for ids in self.facts.ids.values()),
+            "K981": lambda: any(ids.in_outbox or ids.deleted for ids in self.facts.ids.values()),
             "K970": self.may_miss_records,
             "K974": lambda: is_open or (self.kind == "exited" and not self.run.events("offsets")),
             "K975": lambda: self.lacks_service() or self.may_not_be_back(),

@@ -213,8 +213,8 @@ static bool stage_is_busy(const struct missing_id_case *x)
 /* No later id has overtaken it. The application may collect records until it has enough for a batch. */
 static bool id_may_wait_in_writer(const struct missing_id_case *x)
 {
-	return x->t->plan->ask != OPERATION_RECORD && !stage_may_need_reader(x) &&
-	       id_is_among_last(x);
+	return x->r->outcome == OUTCOME_ACKED && x->t->plan->ask != OPERATION_RECORD &&
+	       !stage_may_need_reader(x) && id_is_among_last(x);
 }
 
 /* The table before the topic still has the row of an accepted request, and may be an outbox that tries again later. */

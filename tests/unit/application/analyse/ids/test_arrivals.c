@@ -270,8 +270,8 @@ TEST(ids_may_wait_at_a_stage_that_cannot_be_read)
 
 TEST(a_loss_before_an_unread_stage_is_certain)
 {
-	request(1000, OUTCOME_ACKED, 1, 0);
-	request(2000, OUTCOME_ACKED, 0, 0);
+	request(1000, OUTCOME_ACKED, 0, 0);
+	request(2000, OUTCOME_ACKED, 1, 0);
 	stage_was_read(0, NULL, true);
 	stage_was_read(1, "exit code 1", true);
 	ck_assert_uint_eq(judge()->tally.lost, 1);

@@ -18,7 +18,7 @@ static const struct lacking_topic {
 	{2, "delete", 2, 5, 0, 5, "raise `drain_quiet`"},
 	{1, "delete", 2, 5, 0, 900, NULL},
 	{1, "delete", 2, 5, 0, 1100, "raise `drain_quiet`"},
-	{2, "delete", 2, 0, 0, 5, NULL},
+	{2, "delete", 2, 0, 0, 5, "may still wait in the application"},
 };
 
 static void topic_gets_id(const char *id, int64_t at_ms)

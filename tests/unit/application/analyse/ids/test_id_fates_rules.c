@@ -193,6 +193,8 @@ TEST(a_log_loses_an_id_only_if_it_is_whole_and_goes_on)
 	is.side.text = side;
 	lookup.events[1] = &is.side;
 	FATE("10", "unverified");
+	FATE("00", "unverified, excused");
+	lookup.last_sent_ns[0] = S(21);
 	FATE("00", "lost at a");
 }
 
@@ -296,6 +298,7 @@ TEST(an_uncommitted_id_is_on_its_way_or_behind_a_poison_record)
 {
 	path("kkt", "-a-");
 	is.is_uncommitted[0] = true;
+	lookup.last_sent_ns[0] = S(21);
 	FATE("001", "lost at a");
 	FATE("101", "unverified, on its way");
 	FATE("110", "unverified, on its way");
