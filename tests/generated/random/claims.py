@@ -4,7 +4,23 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from typing import Any, NamedTuple
 
-from catalogue import ACTION, BARE_NODE, COUNT, LENGTH, NODE, NODES, PARTITION, PARTITIONS, PHASE, REST, TIME, UNTIL, WORD, Kind, Sentence
+from catalogue import (
+    ACTION,
+    BARE_NODE,
+    COUNT,
+    LENGTH,
+    NODE,
+    NODES,
+    PARTITION,
+    PARTITIONS,
+    PHASE,
+    REST,
+    TIME,
+    UNTIL,
+    WORD,
+    Kind,
+    Sentence,
+)
 from cluster import ACCURACY, QUERY_TIMEOUT, SLOWS, Cluster
 from recording import Json, Recording
 from spans import ALWAYS, MS, SECOND, Spans, between, union

@@ -146,10 +146,10 @@ static struct longest clipped(const struct window *w, int64_t from, int64_t to)
 				     outage_end_ns(&w->outage), from, to);
 	bool is_whole = ns == outage_length_ns(&w->outage);
 
-	return (struct longest){
-		.ns = ns,
-		.bar_ns = is_whole ? outage_bar_ns(&w->outage) : (most - least) / 2,
-		.window = w};
+	return (struct longest){.ns = ns,
+				.bar_ns = is_whole ? outage_bar_ns(&w->outage)
+						   : (most - least) / 2,
+				.window = w};
 }
 
 struct longest findings_longest(const struct workload_finding *w, int32_t partition,
