@@ -286,7 +286,7 @@ static struct kit_connection *write_steadily(const char *values, int gap_ms)
 		SCOPED(text_free)
 		char *record = xasprintf("%c@%d", values[i], i * gap_ms);
 
-		kit_write(c, record, i, i * gap_ms);
+		kit_write(c, record, i, (int64_t)i * gap_ms);
 	}
 	return c;
 }
