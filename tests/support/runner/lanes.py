@@ -196,7 +196,8 @@ def run_stages(stages: Stages, chosen: list[Part]) -> None:
     if of("replay"):
         replay_priority()  # before any part uses a CPU
     replays = stages.begin(of("replay"), LANES + 1)
-    stages.run("unit tests and small clusters", [*of("unit"), *(part for part in short if not part.is_alone)], LANES + 1)
+    stages.run("unit tests", of("unit"), 1)  # some have deadlines, and the CPU weights of clusters would starve them
+    stages.run("small clusters", [part for part in short if not part.is_alone], LANES + 1)
     if TAKES_ALL_KEPT:  # their reports keep the disk busy for minutes
         stages.finish("the last replays", replays)
     stages.run("one cluster at a time", [part for part in short if part.is_alone], 1)
