@@ -94,4 +94,4 @@ check "overdue polls explain records that are delivered again" screen_has overdu
 check "a group with one copy of its offsets needs more" screen_has one-offsets-replica 'Fix: give __consumer_offsets 3 replicas'
 check "a full queue is told beside the outage that filled it" screen_has full-below-min-isr 'below min ISR.* the queue of app was full'
 check "records that fail with their commit have the reason of that commit" has hunt-failed-commit \
-	'\| replica returning \| replica returning \|.* ISR of hunt-copies/0 again beyond \+32.21 s'
+	'\| replica returning \| replica returning \|.* ISR of hunt-copies/0 again until \+32.18 s'

@@ -165,7 +165,7 @@ static void short_print_your_row(const struct text *t, const struct char_timelin
 							  OUTAGE_IN_COLUMN);
 
 		if (longest.is_partly_seen)
-			m = MESSAGE(AT_LEAST, m);
+			m = MESSAGE(PICTURE_AT_LEAST, m);
 		strbuf_addf(out, "  " BAD_TEXT("%s"), m.en);
 	}
 	layout_end_line(out);
